@@ -15,7 +15,7 @@ import { preferredLanguage } from '#renderer/i18n/language.ts';
 import { initialPreferences } from '#renderer/store/preferences.ts';
 import { initialState } from '#renderer/store/state.ts';
 import { createStore } from '#renderer/store/store.ts';
-import { defaultHost, HostContext } from '#renderer/views/context/host-context.tsx';
+import { defaultHost, HostContext } from '#renderer/views/shared/context/host-context.tsx';
 import '#renderer/theme/theme.css';
 import { rememberTerminalTab } from '#renderer/bridge/terminal-tab.ts';
 import { App } from '#renderer/views/frame/app.tsx';

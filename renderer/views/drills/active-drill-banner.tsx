@@ -5,10 +5,10 @@ import { entryRoutes } from '#renderer/store/route.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Banner } from '#renderer/ui/banner.tsx';
 import { Button } from '#renderer/ui/button.tsx';
-import { useCommand } from '../commands/use-command.ts';
-import { useOperations } from '../context/operations-context.tsx';
-import { FailureText } from '../text/failure-text.tsx';
-import { useLocalText } from '../text/use-local-text.ts';
+import { useCommand } from '../shared/commands/use-command.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { FailureText } from '../shared/text/failure-text.tsx';
+import { useLocalText } from '../shared/text/use-local-text.ts';
 import { phaseLabels } from './panel/phase-labels.ts';
 import { reportRoute, selectEndedRun, selectLaunchedRun } from './run-selectors.ts';
 

@@ -6,9 +6,9 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Checkbox } from '#renderer/ui/checkbox.tsx';
 import { Field, TextInput } from '#renderer/ui/field.tsx';
-import { CommandError } from '../commands/command-error.tsx';
-import { useCommand } from '../commands/use-command.ts';
-import { useLocalText } from '../text/use-local-text.ts';
+import { CommandError } from '../shared/commands/command-error.tsx';
+import { useCommand } from '../shared/commands/use-command.ts';
+import { useLocalText } from '../shared/text/use-local-text.ts';
 import { EnginePicker } from './drill-engine.tsx';
 import { Level } from './drill-tags.tsx';
 

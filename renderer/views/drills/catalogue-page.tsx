@@ -12,9 +12,9 @@ import { Select, TextInput } from '#renderer/ui/field.tsx';
 import { Message } from '#renderer/ui/message.tsx';
 import { Segmented } from '#renderer/ui/segmented.tsx';
 import { Switch } from '#renderer/ui/switch.tsx';
-import { CommandError } from '../commands/command-error.tsx';
-import { useQuery } from '../commands/use-query.ts';
-import { useOperations } from '../context/operations-context.tsx';
+import { CommandError } from '../shared/commands/command-error.tsx';
+import { useQuery } from '../shared/commands/use-query.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
 import { CampaignsSection } from './campaigns-section.tsx';
 import {
   type CatalogueFilter,

@@ -5,10 +5,10 @@ import { currentFormula } from '#api/drills/drill-report.ts';
 import type { DrillSummary } from '#api/drills/drills.ts';
 import { tracks } from '#drills/course/tracks.ts';
 import { noon } from '#renderer/store/testing/samples.ts';
-import { HostContext } from '../context/host-context.tsx';
+import { HostContext } from '../shared/context/host-context.tsx';
 import { sampleRun } from '../testing/sample-run.ts';
 import { ScriptedConsole } from '../testing/scripted-console.tsx';
-import '../lab/lab-screen.tsx';
+import './lab/lab-screen.tsx';
 
 const hourMs = 3_600_000;
 const unattempted = { runs: 0, lastScore: null, bestScore: null, lastPassedAtMs: null };

@@ -8,8 +8,8 @@ import { selectIsLive } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
-import { useOperations } from '../context/operations-context.tsx';
 import { drillNameOfRun } from '../frame/use-local-instances.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
 import { phaseLabels } from './panel/phase-labels.ts';
 import { selectLaunchedRun, selectOwnRun } from './run-selectors.ts';
 

@@ -5,10 +5,10 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectEngine } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { ErrorBoundary } from '#renderer/ui/error-boundary.tsx';
-import { ServerShellCommands } from '../context/host-context.tsx';
-import { useOperations } from '../context/operations-context.tsx';
 import { drillNameOfRun } from '../frame/use-local-instances.ts';
-import { useShortcut } from '../shortcuts/use-shortcut.ts';
+import { ServerShellCommands } from '../shared/context/host-context.tsx';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { useShortcut } from '../shared/shortcuts/use-shortcut.ts';
 import { reportRoute, selectOwnRun } from './run-selectors.ts';
 
 const DrillPanel = lazy(async () => ({ default: (await import('./panel/drill-panel.tsx')).DrillPanel }));

@@ -4,8 +4,8 @@ import type { DrillSummary } from '#api/drills/drills.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Message } from '#renderer/ui/message.tsx';
-import { useQuery } from '../commands/use-query.ts';
-import { FailureText } from '../text/failure-text.tsx';
+import { useQuery } from '../shared/commands/use-query.ts';
+import { FailureText } from '../shared/text/failure-text.tsx';
 import { DrillsHeader, type DrillsTab } from './drills-header.tsx';
 
 export function DrillListPage(props: {

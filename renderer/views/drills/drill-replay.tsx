@@ -12,22 +12,22 @@ import {
 } from '#renderer/i18n/language-context.tsx';
 import type { TimeRange } from '#renderer/ui/chart-model.ts';
 import { TimelineChart } from '#renderer/ui/timeline/timeline-chart.tsx';
-import { ObservedAccount } from '../account/observed-account.tsx';
-import { useQuery } from '../commands/use-query.ts';
-import { useOperations } from '../context/operations-context.tsx';
 import { EnsembleDashboard } from '../overview/ensemble-dashboard.tsx';
 import { LazyWorkload } from '../overview/lazy-workload.tsx';
 import { MemberTable } from '../overview/member-table.tsx';
 import { OverviewTabs } from '../overview/overview-tabs.tsx';
-import { reportMarkKinds } from '../replay/marks.ts';
-import { PlaybackControls } from '../replay/playback-controls.tsx';
-import { ReplayBanner } from '../replay/replay-banner.tsx';
-import { ReplayState, ReplayView } from '../replay/replay-view.tsx';
-import { StepsPanel } from '../replay/steps-panel.tsx';
-import { useFormattedSteps } from '../replay/use-formatted-steps.ts';
-import { type Replay, useReplay } from '../replay/use-replay.ts';
-import { useFormats } from '../text/use-formats.ts';
-import { useLocalText } from '../text/use-local-text.ts';
+import { ObservedAccount } from '../shared/account/observed-account.tsx';
+import { useQuery } from '../shared/commands/use-query.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { reportMarkKinds } from '../shared/replay/marks.ts';
+import { PlaybackControls } from '../shared/replay/playback-controls.tsx';
+import { ReplayBanner } from '../shared/replay/replay-banner.tsx';
+import { ReplayState, ReplayView } from '../shared/replay/replay-view.tsx';
+import { StepsPanel } from '../shared/replay/steps-panel.tsx';
+import { useFormattedSteps } from '../shared/replay/use-formatted-steps.ts';
+import { type Replay, useReplay } from '../shared/replay/use-replay.ts';
+import { useFormats } from '../shared/text/use-formats.ts';
+import { useLocalText } from '../shared/text/use-local-text.ts';
 
 /** Padding before the first and after the last report event. */
 const paddingMs = 5_000;

@@ -7,7 +7,7 @@ import { selectNow } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { Tag } from '#renderer/ui/tag.tsx';
-import { useLocalText } from '../text/use-local-text.ts';
+import { useLocalText } from '../shared/text/use-local-text.ts';
 import { briefingRoute, incidentName, lastPassAge } from './catalogue-order.ts';
 import { engineLabels } from './drill-engine.tsx';
 import { Duration, Level } from './drill-tags.tsx';

@@ -6,8 +6,8 @@ import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 import { entryRoutes, routeHash, type Screen } from '#renderer/store/route.ts';
-import { CodeText } from '../text/code-text.tsx';
-import { useLocalText } from '../text/use-local-text.ts';
+import { CodeText } from '../shared/text/code-text.tsx';
+import { useLocalText } from '../shared/text/use-local-text.ts';
 
 /** The first match wins. */
 const commandScreens: readonly {

@@ -5,7 +5,7 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectRoute } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
-import { useLocalText } from '../text/use-local-text.ts';
+import { useLocalText } from '../shared/text/use-local-text.ts';
 import { BriefingPage } from './briefing-page.tsx';
 import { CataloguePage } from './catalogue-page.tsx';
 import { CoursePage } from './course/course-page.tsx';

@@ -2,7 +2,7 @@ import { cleanup, fireEvent, render, screen, within } from '@testing-library/rea
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Diagnosis, DrillRunView } from '#api/drills/drills.ts';
 import { noon, sampleEnsemble } from '#renderer/store/testing/samples.ts';
-import { defaultHost, HostContext } from '../context/host-context.tsx';
+import { defaultHost, HostContext } from '../shared/context/host-context.tsx';
 import { sampleRun } from '../testing/sample-run.ts';
 import { ScriptedConsole } from '../testing/scripted-console.tsx';
 

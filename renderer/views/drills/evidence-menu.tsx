@@ -4,9 +4,9 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { entryRoutes } from '#renderer/store/route.ts';
 import { Button } from '#renderer/ui/button.tsx';
 import { Menu, MenuItem } from '#renderer/ui/menu.tsx';
-import { useUnavailableReason } from '../capabilities/use-capability.ts';
-import { useOperations } from '../context/operations-context.tsx';
-import { useOpenTerminal } from '../terminal/use-open-terminal.ts';
+import { useOpenTerminal } from '../frame/terminal/use-open-terminal.ts';
+import { useUnavailableReason } from '../shared/capabilities/use-capability.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
 
 export function EvidenceMenu() {
   const t = useTranslate();

@@ -4,10 +4,10 @@ import { drillFileName } from '#api/drills/drill-authoring.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Field, Select, TextInput } from '#renderer/ui/field.tsx';
-import { CommandError } from '../commands/command-error.tsx';
-import { useCommand } from '../commands/use-command.ts';
-import { useQuery } from '../commands/use-query.ts';
-import { useLocalText } from '../text/use-local-text.ts';
+import { CommandError } from '../shared/commands/command-error.tsx';
+import { useCommand } from '../shared/commands/use-command.ts';
+import { useQuery } from '../shared/commands/use-query.ts';
+import { useLocalText } from '../shared/text/use-local-text.ts';
 
 function minimalDrill(id: string): string {
   return `id: ${id}

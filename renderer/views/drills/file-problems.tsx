@@ -2,7 +2,7 @@
 import { CircleAlert, CircleCheck } from 'lucide-react';
 import type { DrillProblem } from '#api/drills/drill-authoring.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import { useLocalText } from '../text/use-local-text.ts';
+import { useLocalText } from '../shared/text/use-local-text.ts';
 
 const suggestionsMax = 12;
 

@@ -3,7 +3,7 @@ import { Download, Play, Save, Trash2, Undo2 } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button, IconButton } from '#renderer/ui/button.tsx';
-import { useOperations } from '../context/operations-context.tsx';
+import { useOperations } from '../shared/context/operations-context.tsx';
 
 interface FileToolbarProps {
   readonly file: string;

@@ -3,7 +3,7 @@ import { Check, X } from 'lucide-react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useBlocked } from '#renderer/ui/blocked.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
-import { CodeText } from '../text/code-text.tsx';
+import { CodeText } from '../shared/text/code-text.tsx';
 
 export function Prediction(props: {
   readonly question: string;

@@ -5,7 +5,7 @@ import { isPageName, type PageName } from '#api/runbook/runbook.ts';
 import { useLanguageTag } from '#renderer/i18n/language-context.tsx';
 import { selectTheme } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { RunbookText } from '../runbook/runbook-text.tsx';
+import { RunbookText } from '../shared/runbook/runbook-text.tsx';
 
 export function ReportFrame({ page }: { readonly page: string }) {
   const host = useRef<HTMLDivElement>(null);

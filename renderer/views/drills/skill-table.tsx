@@ -8,8 +8,8 @@ import { selectNow } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
-import { useFormats } from '../text/use-formats.ts';
-import { useLocalText } from '../text/use-local-text.ts';
+import { useFormats } from '../shared/text/use-formats.ts';
+import { useLocalText } from '../shared/text/use-local-text.ts';
 import { resultLabels, resultStyles } from './run-labels.ts';
 import { skillLabels } from './skill-labels.ts';
 

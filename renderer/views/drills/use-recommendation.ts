@@ -3,7 +3,7 @@
 import { nextDrill, progressBySkill, type Recommendation } from '#api/drills/skills.ts';
 import { selectNow } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useQuery } from '../commands/use-query.ts';
+import { useQuery } from '../shared/commands/use-query.ts';
 
 export function useRecommendation(): Recommendation | null {
   const drills = useQuery('drill.list', {}).query.last?.value;

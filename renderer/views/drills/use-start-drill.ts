@@ -2,8 +2,8 @@
 import type { CommandInput } from '#api/commands.ts';
 import { entryRoutes } from '#renderer/store/route.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useCommand } from '../commands/use-command.ts';
-import { useOperations } from '../context/operations-context.tsx';
+import { useCommand } from '../shared/commands/use-command.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
 import { selectLaunchedRun } from './run-selectors.ts';
 
 /** Without a drill, the server picks a surprise. */

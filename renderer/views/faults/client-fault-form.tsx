@@ -6,8 +6,8 @@ import { type FaultOf, isClientTarget } from '#api/faults/faults.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Field, TextInput } from '#renderer/ui/field.tsx';
-import { CommandError } from '../commands/command-error.tsx';
-import { useCommand } from '../commands/use-command.ts';
+import { CommandError } from '../shared/commands/command-error.tsx';
+import { useCommand } from '../shared/commands/use-command.ts';
 import { ClientTestPanel } from './client-test-panel.tsx';
 import { clientEffects } from './fault-description.ts';
 

@@ -7,10 +7,10 @@ import { isClientTarget } from '#api/faults/faults.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
-import { CommandError } from '../commands/command-error.tsx';
-import { useCommand } from '../commands/use-command.ts';
-import { useQuery } from '../commands/use-query.ts';
-import { ServerText } from '../text/server-text.tsx';
+import { CommandError } from '../shared/commands/command-error.tsx';
+import { useCommand } from '../shared/commands/use-command.ts';
+import { useQuery } from '../shared/commands/use-query.ts';
+import { ServerText } from '../shared/text/server-text.tsx';
 
 const pollMs = 1_000;
 const statuses = {

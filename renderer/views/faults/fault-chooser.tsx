@@ -7,7 +7,7 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectEngine } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
-import { useHost } from '../context/host-context.tsx';
+import { useHost } from '../shared/context/host-context.tsx';
 import { faultGroups, faultNames } from './fault-groups.ts';
 
 const steps: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };

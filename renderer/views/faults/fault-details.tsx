@@ -2,8 +2,8 @@
 import type { FaultRecord } from '#api/faults/faults.ts';
 import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
-import { ServerText } from '../text/server-text.tsx';
-import { useFormats } from '../text/use-formats.ts';
+import { ServerText } from '../shared/text/server-text.tsx';
+import { useFormats } from '../shared/text/use-formats.ts';
 import { describeFaultEffect } from './fault-description.ts';
 
 export function FaultDetails({ record }: { readonly record: FaultRecord }) {

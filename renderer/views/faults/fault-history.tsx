@@ -9,7 +9,7 @@ import { classNames } from '#renderer/ui/class-names.ts';
 import { Message } from '#renderer/ui/message.tsx';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
-import { useFormats } from '../text/use-formats.ts';
+import { useFormats } from '../shared/text/use-formats.ts';
 import { FaultDetails } from './fault-details.tsx';
 import { faultNames } from './fault-groups.ts';
 import { withManualFaults } from './manual-faults.ts';

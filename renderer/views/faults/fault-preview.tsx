@@ -4,10 +4,10 @@ import type { FaultRequest } from '#api/faults/faults.ts';
 import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
-import { useQuery } from '../commands/use-query.ts';
-import { FailureText } from '../text/failure-text.tsx';
-import { ServerText } from '../text/server-text.tsx';
-import { useFormats } from '../text/use-formats.ts';
+import { useQuery } from '../shared/commands/use-query.ts';
+import { FailureText } from '../shared/text/failure-text.tsx';
+import { ServerText } from '../shared/text/server-text.tsx';
+import { useFormats } from '../shared/text/use-formats.ts';
 import { describeFaultDuration, describeFaultEffect } from './fault-description.ts';
 
 /** Polled because role-based targets change with the leader. */

@@ -5,8 +5,8 @@ import type { DirectedLink } from '#api/faults/fault-plans.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useBlocked } from '#renderer/ui/blocked.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
-import { conditionLabels, conditionOf } from '../member-display/member-state.ts';
-import { useFormats } from '../text/use-formats.ts';
+import { conditionLabels, conditionOf } from '../shared/member-display/member-state.ts';
+import { useFormats } from '../shared/text/use-formats.ts';
 import { type Cuts, linkName } from './link-cuts.ts';
 
 /** A link without traffic for this long is shown as a warning. */

@@ -9,9 +9,9 @@ import { cutLinks, selectEnsemble, selectIsLive, selectNow } from '#renderer/sto
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Field, TextInput } from '#renderer/ui/field.tsx';
-import { useCommand } from '../commands/use-command.ts';
-import { livenessReferenceTime } from '../member-display/member-state.ts';
-import { FailureText } from '../text/failure-text.tsx';
+import { useCommand } from '../shared/commands/use-command.ts';
+import { livenessReferenceTime } from '../shared/member-display/member-state.ts';
+import { FailureText } from '../shared/text/failure-text.tsx';
 import {
   type Cuts,
   cutsBetween,

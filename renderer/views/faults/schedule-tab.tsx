@@ -11,11 +11,11 @@ import { Button, IconButton } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { Field, TextInput } from '#renderer/ui/field.tsx';
 import { Message } from '#renderer/ui/message.tsx';
-import { useCommand } from '../commands/use-command.ts';
-import { useQuery } from '../commands/use-query.ts';
-import { FailureText } from '../text/failure-text.tsx';
-import { ServerText } from '../text/server-text.tsx';
-import { useFormats } from '../text/use-formats.ts';
+import { useCommand } from '../shared/commands/use-command.ts';
+import { useQuery } from '../shared/commands/use-query.ts';
+import { FailureText } from '../shared/text/failure-text.tsx';
+import { ServerText } from '../shared/text/server-text.tsx';
+import { useFormats } from '../shared/text/use-formats.ts';
 import { faultNames } from './fault-groups.ts';
 
 export interface ScheduleDraft {

@@ -3,7 +3,7 @@ import type { FaultField } from '#api/faults/fault-fields.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Checkbox } from '#renderer/ui/checkbox.tsx';
 import { Field, Select, TextInput } from '#renderer/ui/field.tsx';
-import { useFormats } from '../text/use-formats.ts';
+import { useFormats } from '../shared/text/use-formats.ts';
 import {
   choiceLabels,
   fieldLabel,

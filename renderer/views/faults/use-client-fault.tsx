@@ -7,7 +7,7 @@ import { selectIsPractice } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Dialog, DialogBoundary } from '#renderer/ui/dialog.tsx';
-import { useOperations } from '../context/operations-context.tsx';
+import { useOperations } from '../shared/context/operations-context.tsx';
 
 const ClientFaultForm = lazy(async () => ({
   default: (await import('./client-fault-form.tsx')).ClientFaultForm,

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { TextInput } from '#renderer/ui/field.tsx';
-import { CodeText } from '../text/code-text.tsx';
+import { CodeText } from '../shared/text/code-text.tsx';
 import { AppearanceMenu } from './appearance-menu.tsx';
 
 /** Navigates to a pasted URL, or applies a bare token to the current page. */

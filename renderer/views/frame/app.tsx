@@ -16,7 +16,7 @@ import { StoreProvider, useSelect } from '#renderer/store/store-context.tsx';
 import { BlockedProvider } from '#renderer/ui/blocked.tsx';
 import { ErrorBoundary } from '#renderer/ui/error-boundary.tsx';
 import { TooltipProvider } from '#renderer/ui/tooltip.tsx';
-import { OperationsProvider } from '../context/operations-context.tsx';
+import { OperationsProvider } from '../shared/context/operations-context.tsx';
 import { Frame } from './frame.tsx';
 
 const DesktopIntegration = lazy(async () => ({

@@ -6,7 +6,7 @@ import type { ThemeChoice } from '#renderer/store/preference-values.ts';
 import { selectPreferences } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Menu, MenuChoice, MenuHeading, MenuSeparator } from '#renderer/ui/menu.tsx';
-import { useOperations } from '../context/operations-context.tsx';
+import { useOperations } from '../shared/context/operations-context.tsx';
 
 /** Language names are deliberately not translated. */
 export const languageChoices: readonly { readonly value: Language; readonly label: string }[] = [

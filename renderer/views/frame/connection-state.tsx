@@ -8,9 +8,9 @@ import { Banner } from '#renderer/ui/banner.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { FactList } from '#renderer/ui/fact-list.tsx';
 import { Popover } from '#renderer/ui/popover.tsx';
-import { CodeText } from '../text/code-text.tsx';
-import { useAge } from '../text/use-age.ts';
-import { useFormats } from '../text/use-formats.ts';
+import { CodeText } from '../shared/text/code-text.tsx';
+import { useAge } from '../shared/text/use-age.ts';
+import { useFormats } from '../shared/text/use-formats.ts';
 import { useInstanceTitle, useLocalInstances } from './use-local-instances.ts';
 
 const shownMax = 3;

@@ -12,9 +12,9 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectEnsemble, selectName, selectPreferences } from '#renderer/store/selectors.ts';
 import type { AppState } from '#renderer/store/state.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useOperations } from '../context/operations-context.tsx';
 import { resultLabels } from '../drills/run-labels.ts';
 import { selectOwnRun } from '../drills/run-selectors.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
 import { formatRemoteHealth, formatShortHealth } from './health-headline.ts';
 import { useSidebarEntries } from './use-navigation.ts';
 

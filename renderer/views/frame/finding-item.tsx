@@ -6,7 +6,7 @@ import { stopwatch } from '#renderer/format/time.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectNow } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useOperations } from '../context/operations-context.tsx';
+import { useOperations } from '../shared/context/operations-context.tsx';
 
 const colors: Readonly<Record<Impact, string>> = {
   service: 'bg-bad',

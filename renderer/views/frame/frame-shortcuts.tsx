@@ -1,9 +1,9 @@
 /** Registers the global and navigation shortcuts. */
 
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useOperations } from '../context/operations-context.tsx';
-import { useDrawerDisplay } from '../events/use-drawer-display.ts';
-import { useShortcut } from '../shortcuts/use-shortcut.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { useShortcut } from '../shared/shortcuts/use-shortcut.ts';
+import { useDrawerDisplay } from './events/use-drawer-display.ts';
 import { type Destination, useDestinations } from './use-navigation.ts';
 
 export function FrameShortcuts() {

@@ -8,13 +8,13 @@ import type { AppState } from '#renderer/store/state.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { ErrorBoundary, SidePanelBoundary } from '#renderer/ui/error-boundary.tsx';
 import { Message } from '#renderer/ui/message.tsx';
-import { useCan } from '../capabilities/use-can.ts';
-import { useOperations } from '../context/operations-context.tsx';
 import { DrillDock } from '../drills/drill-dock.tsx';
 import { selectEndedRun } from '../drills/run-selectors.ts';
-import { EventsDrawer } from '../events/events-drawer.tsx';
+import { useCan } from '../shared/capabilities/use-can.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
 import { ConnectionBanner } from './connection-state.tsx';
 import { EnsembleStripe } from './ensemble-badge.tsx';
+import { EventsDrawer } from './events/events-drawer.tsx';
 import { FrameShortcuts } from './frame-shortcuts.tsx';
 import { LazyOverlays } from './lazy-overlays.tsx';
 import { Notices } from './notices.tsx';
@@ -26,25 +26,25 @@ import { TopBar } from './top-bar.tsx';
 
 const RunbookPanel = lazy(async () => ({ default: (await import('./runbook-panel.tsx')).RunbookPanel }));
 const TerminalPanel = lazy(async () => ({
-  default: (await import('../terminal/terminal-panel.tsx')).TerminalPanel,
+  default: (await import('./terminal/terminal-panel.tsx')).TerminalPanel,
 }));
 const RehearsalPanel = lazy(async () => ({
-  default: (await import('../rehearsal/rehearsal-panel.tsx')).RehearsalPanel,
+  default: (await import('../incidents/rehearsal/rehearsal-panel.tsx')).RehearsalPanel,
 }));
 const AbsentScreen = lazy(async () => ({
-  default: (await import('../connections/unavailable-screen.tsx')).UnavailableScreen,
+  default: (await import('../clusters/connections/unavailable-screen.tsx')).UnavailableScreen,
 }));
 const RemoteOverview = lazy(async () => ({
-  default: (await import('../connections/remote-overview.tsx')).RemoteOverview,
+  default: (await import('../overview/remote/remote-overview.tsx')).RemoteOverview,
 }));
 const HostLogsScreen = lazy(async () => ({
-  default: (await import('../process-logs/host-logs-screen.tsx')).HostLogsScreen,
+  default: (await import('../logs/process-logs/host-logs-screen.tsx')).HostLogsScreen,
 }));
 const CopiesScreen = lazy(async () => ({
-  default: (await import('../copies/copies-screen.tsx')).CopiesScreen,
+  default: (await import('../recovery/copies/copies-screen.tsx')).CopiesScreen,
 }));
 const ReadOnlyServerBanner = lazy(async () => ({
-  default: (await import('../connections/remote-read-only-banner.tsx')).ReadOnlyServerBanner,
+  default: (await import('../clusters/connections/remote-read-only-banner.tsx')).ReadOnlyServerBanner,
 }));
 const EndedDrillBanner = lazy(async () => ({
   default: (await import('../drills/active-drill-banner.tsx')).EndedDrillBanner,

@@ -3,7 +3,7 @@ import { CircleAlert, CircleCheck } from 'lucide-react';
 import type { HealReport } from '#api/faults/faults.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
-import { ServerText } from '../text/server-text.tsx';
+import { ServerText } from '../shared/text/server-text.tsx';
 
 export function HealResult({ report }: { readonly report: HealReport }) {
   const t = useTranslate();

@@ -15,12 +15,12 @@ import {
   selectNow,
 } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useOperations } from '../context/operations-context.tsx';
-import { FindingActionButton } from '../findings/finding-action-button.tsx';
-import { NextStepView } from '../next-step/next-step-view.tsx';
-import { useNextStep } from '../next-step/use-next-step.ts';
-import { ServerText } from '../text/server-text.tsx';
-import { useFindingTitle } from '../text/use-engine-text.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { FindingActionButton } from '../shared/findings/finding-action-button.tsx';
+import { NextStepView } from '../shared/next-step/next-step-view.tsx';
+import { useNextStep } from '../shared/next-step/use-next-step.ts';
+import { ServerText } from '../shared/text/server-text.tsx';
+import { useFindingTitle } from '../shared/text/use-engine-text.ts';
 import { FindingItem } from './finding-item.tsx';
 
 export function HealthReasons() {

@@ -16,10 +16,10 @@ import {
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { Popover } from '#renderer/ui/popover.tsx';
-import { selectFailures } from '../commands/use-failures.ts';
-import { useOperations } from '../context/operations-context.tsx';
-import { useShortcut } from '../shortcuts/use-shortcut.ts';
-import { useAge } from '../text/use-age.ts';
+import { selectFailures } from '../shared/commands/use-failures.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { useShortcut } from '../shared/shortcuts/use-shortcut.ts';
+import { useAge } from '../shared/text/use-age.ts';
 import { ClusterName } from './cluster-name.tsx';
 import { formatHealthSummary, formatShortHealth } from './health-headline.ts';
 import { HealthReasons } from './health-reasons.tsx';

@@ -2,17 +2,17 @@
 import { type ComponentType, lazy, useEffect, useState } from 'react';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { DialogBoundary } from '#renderer/ui/dialog.tsx';
-import { useOperations } from '../context/operations-context.tsx';
+import { useOperations } from '../shared/context/operations-context.tsx';
 
 const ShortcutsSheet = lazy(async () => ({
   default: (await import('./shortcuts-sheet.tsx')).ShortcutsSheet,
 }));
 const Tour = lazy(async () => ({ default: (await import('./tour.tsx')).Tour }));
 const ConfirmWrites = lazy(async () => ({
-  default: (await import('../connections/confirm-writes.tsx')).ConfirmWrites,
+  default: (await import('../clusters/connections/confirm-writes.tsx')).ConfirmWrites,
 }));
 const ConnectionsDialog = lazy(async () => ({
-  default: (await import('../connections/connections-dialog.tsx')).ConnectionsDialog,
+  default: (await import('../clusters/connections/connections-dialog.tsx')).ConnectionsDialog,
 }));
 
 export function LazyOverlays() {
@@ -59,7 +59,7 @@ function usePalette(): ComponentType | null {
   const [loaded, setLoaded] = useState<{ readonly Palette: ComponentType } | null>(null);
   useEffect(() => {
     // A failure is shown by the palette's boundary when the user opens it.
-    import('../palette/palette.tsx').then(setLoaded, (error: unknown) =>
+    import('./palette/palette.tsx').then(setLoaded, (error: unknown) =>
       setLoaded({ Palette: lazy(() => Promise.reject(error)) }),
     );
   }, []);

@@ -3,7 +3,7 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectIsAutopilotOn } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Segmented } from '#renderer/ui/segmented.tsx';
-import type { CommandHandle } from '../commands/use-command.ts';
+import type { CommandHandle } from '../shared/commands/use-command.ts';
 
 /** The caller shows the error of `setting`. */
 export function ModeSwitch({ setting }: { readonly setting: CommandHandle<'autopilot.set'> }) {

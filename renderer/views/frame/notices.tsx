@@ -5,10 +5,10 @@ import { lazy, Suspense } from 'react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { Notice, Outcome } from '#renderer/store/notices.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useOperations } from '../context/operations-context.tsx';
-import { formatOperationTitle } from '../member-display/operation-titles.ts';
-import { FailureText } from '../text/failure-text.tsx';
-import { TreeWarnings } from '../text/tree-warnings.tsx';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { formatOperationTitle } from '../shared/member-display/operation-titles.ts';
+import { FailureText } from '../shared/text/failure-text.tsx';
+import { TreeWarnings } from '../shared/text/tree-warnings.tsx';
 
 const WatchNotice = lazy(async () => ({
   default: (await import('../znodes/changes/watch-notice.tsx')).WatchNotice,

@@ -2,8 +2,8 @@
 import { useRef } from 'react';
 import { selectMembers } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useOperations } from '../context/operations-context.tsx';
 import { LazyChangeDialog, LazyConfirmOperation } from '../overview/lazy-dialogs.tsx';
+import { useOperations } from '../shared/context/operations-context.tsx';
 
 export function PendingOperationDialog() {
   const { dispatch } = useOperations();

@@ -7,9 +7,9 @@ import { parentOf, type SidebarGroup } from '#renderer/store/screens.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { Tooltip } from '#renderer/ui/tooltip.tsx';
-import { useCan } from '../capabilities/use-can.ts';
-import { useLastTerminalTab, useOpenTerminal } from '../terminal/use-open-terminal.ts';
+import { useCan } from '../shared/capabilities/use-can.ts';
 import { screenViews } from './screen-views.ts';
+import { useLastTerminalTab, useOpenTerminal } from './terminal/use-open-terminal.ts';
 import { type SidebarEntry, useSidebarEntries } from './use-navigation.ts';
 
 /** The label is below the icon in a narrow sidebar, and beside it in a wide one. */

@@ -5,13 +5,13 @@ import { pageNames } from '#api/runbook/runbook.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { entryRoutes, routeHash } from '#renderer/store/route.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useCommand } from '../commands/use-command.ts';
-import { useOperations } from '../context/operations-context.tsx';
-import { PageTitle } from '../runbook/page-title.tsx';
-import { FailureText } from '../text/failure-text.tsx';
-import { ServerText } from '../text/server-text.tsx';
-import { useAge } from '../text/use-age.ts';
-import { useFindingTitle } from '../text/use-engine-text.ts';
+import { useCommand } from '../shared/commands/use-command.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { PageTitle } from '../shared/runbook/page-title.tsx';
+import { FailureText } from '../shared/text/failure-text.tsx';
+import { ServerText } from '../shared/text/server-text.tsx';
+import { useAge } from '../shared/text/use-age.ts';
+import { useFindingTitle } from '../shared/text/use-engine-text.ts';
 
 import { ModeSwitch } from './mode-switch.tsx';
 

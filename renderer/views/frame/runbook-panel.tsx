@@ -9,12 +9,12 @@ import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button, IconButton } from '#renderer/ui/button.tsx';
 import { TextInput } from '#renderer/ui/field.tsx';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
-import { useOperations } from '../context/operations-context.tsx';
 import { selectOwnRun } from '../drills/run-selectors.ts';
-import { Contents, SearchResults } from '../runbook/page-list.tsx';
-import { PageView } from '../runbook/page-view.tsx';
-import { PrintButton } from '../runbook/print-button.tsx';
-import { useRunbook } from '../runbook/use-runbook.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { Contents, SearchResults } from '../shared/runbook/page-list.tsx';
+import { PageView } from '../shared/runbook/page-view.tsx';
+import { PrintButton } from '../shared/runbook/print-button.tsx';
+import { useRunbook } from '../shared/runbook/use-runbook.ts';
 
 export function RunbookPanel() {
   const location = useSelect((state) => state.frame.runbook);

@@ -32,23 +32,29 @@ function view(icon: LucideIcon, load: () => Promise<ComponentType>): ScreenView 
 }
 
 export const screenViews: Readonly<Record<Screen, ScreenView>> = {
-  clusters: view(Server, async () => (await import('../cluster-list/clusters-screen.tsx')).ClustersScreen),
-  diagnose: view(Stethoscope, async () => (await import('../incident/incidents-screen.tsx')).IncidentsScreen),
+  clusters: view(Server, async () => (await import('../clusters/clusters-screen.tsx')).ClustersScreen),
+  diagnose: view(
+    Stethoscope,
+    async () => (await import('../incidents/incidents-screen.tsx')).IncidentsScreen,
+  ),
   drills: view(Flag, async () => (await import('../drills/drills-screen.tsx')).DrillsScreen),
-  lab: view(FlaskConical, async () => (await import('../lab/lab-screen.tsx')).LabScreen),
+  lab: view(FlaskConical, async () => (await import('../drills/lab/lab-screen.tsx')).LabScreen),
   // This screen is not loaded lazily, because React would delay its first render by up to 300 ms.
   overview: { icon: Orbit, component: OverviewScreen },
   faults: view(Zap, async () => (await import('../faults/faults-screen.tsx')).FaultsScreen),
   znodes: view(FolderTree, async () => (await import('../znodes/znodes-screen.tsx')).ZnodesScreen),
-  sessions: view(Users, async () => (await import('../sessions/sessions-screen.tsx')).SessionsScreen),
+  sessions: view(Users, async () => (await import('../znodes/sessions/sessions-screen.tsx')).SessionsScreen),
   logs: view(
     ScrollText,
-    async () => (await import('../process-logs/process-logs-screen.tsx')).ProcessLogsScreen,
+    async () => (await import('../logs/process-logs/process-logs-screen.tsx')).ProcessLogsScreen,
   ),
-  log: view(Rows3, async () => (await import('../log/log-screen.tsx')).LogScreen),
+  log: view(Rows3, async () => (await import('../logs/raft-log/log-screen.tsx')).LogScreen),
   metrics: view(ActivitySquare, async () => (await import('../metrics/metrics-screen.tsx')).MetricsScreen),
   recovery: view(LifeBuoy, async () => (await import('../recovery/recovery-screen.tsx')).RecoveryScreen),
-  backups: view(DatabaseBackup, async () => (await import('../backups/backups-screen.tsx')).BackupsScreen),
+  backups: view(
+    DatabaseBackup,
+    async () => (await import('../recovery/backups/backups-screen.tsx')).BackupsScreen,
+  ),
   connect: { icon: Cable },
   settings: view(
     SlidersHorizontal,

@@ -8,7 +8,7 @@ import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Dialog, DialogButtons } from '#renderer/ui/dialog.tsx';
 import { KeyCaps } from '#renderer/ui/key-caps.tsx';
-import { useOperations } from '../context/operations-context.tsx';
+import { useOperations } from '../shared/context/operations-context.tsx';
 import { fixedKeys, groupLabel, shortcutGroups } from './shortcut-groups.ts';
 
 export function ShortcutsSheet() {

@@ -21,11 +21,11 @@ import { classNames } from '#renderer/ui/class-names.ts';
 import { Hint } from '#renderer/ui/hint.tsx';
 import { KeyCaps } from '#renderer/ui/key-caps.tsx';
 import { Tooltip } from '#renderer/ui/tooltip.tsx';
-import { useCan } from '../capabilities/use-can.ts';
-import { useOperations } from '../context/operations-context.tsx';
 import { DrillClock } from '../drills/drill-clock.tsx';
-import { TopBarStep } from '../next-step/top-bar-step.tsx';
-import { useShortcut } from '../shortcuts/use-shortcut.ts';
+import { useCan } from '../shared/capabilities/use-can.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { TopBarStep } from '../shared/next-step/top-bar-step.tsx';
+import { useShortcut } from '../shared/shortcuts/use-shortcut.ts';
 import { AppearanceMenu } from './appearance-menu.tsx';
 import { ConnectionState } from './connection-state.tsx';
 import { EnsembleBadge } from './ensemble-badge.tsx';
@@ -37,16 +37,16 @@ import { drillNameOfRun, useLocalInstances } from './use-local-instances.ts';
 
 // Loaded lazily because only remote connections use them.
 const RemoteHealthSummary = lazy(async () => ({
-  default: (await import('../connections/remote-health-summary.tsx')).RemoteHealthSummary,
+  default: (await import('../clusters/connections/remote-health-summary.tsx')).RemoteHealthSummary,
 }));
 const ProtectionMenu = lazy(async () => ({
-  default: (await import('../connections/protection-menu.tsx')).ProtectionMenu,
+  default: (await import('../clusters/connections/protection-menu.tsx')).ProtectionMenu,
 }));
 const ClusterAlerts = lazy(async () => ({
-  default: (await import('../cluster-list/cluster-alerts.tsx')).ClusterAlerts,
+  default: (await import('../clusters/cluster-alerts.tsx')).ClusterAlerts,
 }));
 const CopiesStatus = lazy(async () => ({
-  default: (await import('../copies/copies-status.tsx')).CopiesStatus,
+  default: (await import('../recovery/copies/copies-status.tsx')).CopiesStatus,
 }));
 
 export function TopBar() {

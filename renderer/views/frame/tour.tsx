@@ -7,7 +7,7 @@ import { selectPreferences } from '#renderer/store/selectors.ts';
 import { shortcutKeys } from '#renderer/store/shortcuts.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button, IconButton } from '#renderer/ui/button.tsx';
-import { useOperations } from '../context/operations-context.tsx';
+import { useOperations } from '../shared/context/operations-context.tsx';
 
 const steps = [
   { target: 'health', title: 'tour.health.title', text: 'tour.health.text' },

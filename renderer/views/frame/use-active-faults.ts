@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import type { FaultRecord } from '#api/faults/faults.ts';
 import { cutPairs, selectMembers } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useQuery } from '../commands/use-query.ts';
+import { useQuery } from '../shared/commands/use-query.ts';
 
 /** Events trigger a refresh. Polling catches faults that end without an event. */
 const everyMs = 10_000;

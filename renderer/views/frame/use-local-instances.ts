@@ -6,8 +6,8 @@ import { availableScreens } from '#renderer/store/abilities.ts';
 import { routeForOtherEnsemble } from '#renderer/store/route.ts';
 import { selectRoute } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useQuery } from '../commands/use-query.ts';
-import { useOperations } from '../context/operations-context.tsx';
+import { useQuery } from '../shared/commands/use-query.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
 
 const pollIntervalMs = 5_000;
 

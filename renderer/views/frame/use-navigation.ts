@@ -6,7 +6,7 @@ import { entryRoutes, type Route, type Screen } from '#renderer/store/route.ts';
 import { parentOf, type SidebarGroup, screenNames, screens, sidebarGroups } from '#renderer/store/screens.ts';
 import { selectPath } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useOperations } from '../context/operations-context.tsx';
+import { useOperations } from '../shared/context/operations-context.tsx';
 import { useLocalInstances } from './use-local-instances.ts';
 
 export interface Destination {

@@ -8,10 +8,10 @@ import { released } from '#base/released-names.ts';
 import { useEngine, useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { ChartBand, TimeRange } from '#renderer/ui/chart-model.ts';
 import { TimelineChart } from '#renderer/ui/timeline/timeline-chart.tsx';
-import { useLastKnown } from '../commands/use-last-known.ts';
-import { useQuery } from '../commands/use-query.ts';
-import { useEventSummary } from '../text/use-engine-text.ts';
-import { useFormats } from '../text/use-formats.ts';
+import { useLastKnown } from '../shared/commands/use-last-known.ts';
+import { useQuery } from '../shared/commands/use-query.ts';
+import { useEventSummary } from '../shared/text/use-engine-text.ts';
+import { useFormats } from '../shared/text/use-formats.ts';
 
 const zoomPaddingMs = 15_000;
 const pollMs = 2_000;

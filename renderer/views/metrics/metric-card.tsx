@@ -6,8 +6,8 @@ import type { MetricsPreferences } from '#renderer/store/metrics-preferences.ts'
 import type { ChartBand, TimeRange } from '#renderer/ui/chart-model.ts';
 import { Hint } from '#renderer/ui/hint.tsx';
 import { TimeChart } from '#renderer/ui/time-chart.tsx';
-import { useCan } from '../capabilities/use-can.ts';
-import { useFormats } from '../text/use-formats.ts';
+import { useCan } from '../shared/capabilities/use-can.ts';
+import { useFormats } from '../shared/text/use-formats.ts';
 import type { MetricChart } from './chart-definitions.ts';
 import { buildChartLines } from './chart-lines.ts';
 import { unitFormat } from './units.ts';

@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { selectEngine, selectPreferences } from '#renderer/store/selectors.ts';
 import type { AppState } from '#renderer/store/state.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useCan } from '../capabilities/use-can.ts';
+import { useCan } from '../shared/capabilities/use-can.ts';
 import { chartsOf, type MetricChart } from './chart-definitions.ts';
 
 const packets: MetricChart = {

@@ -12,9 +12,9 @@ import { asTitle, termText } from '#i18n/message.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { IconButton } from '#renderer/ui/button.tsx';
 import { Tag, type Tone } from '#renderer/ui/tag.tsx';
-import { useCommand } from '../commands/use-command.ts';
-import { FailureText } from '../text/failure-text.tsx';
-import { ServerText } from '../text/server-text.tsx';
+import { useCommand } from '../shared/commands/use-command.ts';
+import { FailureText } from '../shared/text/failure-text.tsx';
+import { ServerText } from '../shared/text/server-text.tsx';
 
 function toneOf(state: ApplicationProcessState): Tone {
   if (isReadyState(state)) return 'ok';

@@ -8,10 +8,10 @@ import { Button } from '#renderer/ui/button.tsx';
 import { Checkbox } from '#renderer/ui/checkbox.tsx';
 import { ConfirmPhrase } from '#renderer/ui/confirm-phrase.tsx';
 import { Dialog, DialogButtons } from '#renderer/ui/dialog.tsx';
-import { useCommand } from '../commands/use-command.ts';
-import { useQuery } from '../commands/use-query.ts';
-import { FailureText } from '../text/failure-text.tsx';
-import { ServerText } from '../text/server-text.tsx';
+import { useCommand } from '../shared/commands/use-command.ts';
+import { useQuery } from '../shared/commands/use-query.ts';
+import { FailureText } from '../shared/text/failure-text.tsx';
+import { ServerText } from '../shared/text/server-text.tsx';
 import { changeTitles, stepDetail, stepLabels } from './change-labels.ts';
 
 export type RequestedChange =

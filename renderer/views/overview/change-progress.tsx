@@ -9,11 +9,11 @@ import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { ProgressBar } from '#renderer/ui/progress-bar.tsx';
-import { useCommand } from '../commands/use-command.ts';
-import { useQuery } from '../commands/use-query.ts';
-import { FailureText } from '../text/failure-text.tsx';
-import { ServerText } from '../text/server-text.tsx';
-import { useFormats } from '../text/use-formats.ts';
+import { useCommand } from '../shared/commands/use-command.ts';
+import { useQuery } from '../shared/commands/use-query.ts';
+import { FailureText } from '../shared/text/failure-text.tsx';
+import { ServerText } from '../shared/text/server-text.tsx';
+import { useFormats } from '../shared/text/use-formats.ts';
 import { changeTitles, stepLabels } from './change-labels.ts';
 
 const styles = {

@@ -2,9 +2,9 @@
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectEnsemble } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useObservedHeadline } from '../account/observed-account.tsx';
 import { IncidentOffer, selectHasOutageToDiagnose } from '../recovery/incident-offer.tsx';
-import type { FailureTimeline } from '../timeline/use-timeline.ts';
+import { useObservedHeadline } from '../shared/account/observed-account.tsx';
+import type { FailureTimeline } from '../shared/timeline/use-timeline.ts';
 import { EnsembleDiagram } from './ensemble-diagram.tsx';
 
 export function CompactPicture({ fitted }: { readonly fitted: FailureTimeline }) {

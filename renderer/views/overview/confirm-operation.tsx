@@ -10,7 +10,7 @@ import { selectEnsemble } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Dialog, DialogButtons } from '#renderer/ui/dialog.tsx';
-import { useOperations } from '../context/operations-context.tsx';
+import { useOperations } from '../shared/context/operations-context.tsx';
 import type { ConfirmedOperation } from './confirmed-operation.ts';
 
 const messageKeys = {

@@ -8,9 +8,9 @@ import { useSelect } from '#renderer/store/store-context.tsx';
 import { IconButton } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { Panel } from '#renderer/ui/panel.tsx';
-import { useOperations } from '../context/operations-context.tsx';
-import { useIsReplay } from '../context/replay-context.tsx';
-import { LogStrips } from '../log-strips/log-strips.tsx';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { useIsReplay } from '../shared/context/replay-context.tsx';
+import { LogStrips } from '../shared/log-strips/log-strips.tsx';
 import { EnsembleDiagram } from './ensemble-diagram.tsx';
 import { RingAndAccount } from './overview-layout.tsx';
 

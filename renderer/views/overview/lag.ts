@@ -3,7 +3,7 @@
 import { byImplementation, type EngineName } from '#api/engine/engines.ts';
 import { reportedValue } from '#api/engine/reported-values.ts';
 import type { MemberReport } from '#api/ensemble/ensemble.ts';
-import { lagWarningThreshold } from '../member-display/lag-figure.tsx';
+import { lagWarningThreshold } from '../shared/member-display/lag-figure.tsx';
 
 /** Fill of a member's progress ring, from 0 to 1. Logarithmic: a lag of about 100 entries fills half. */
 export function progressForLag(lag: number | null): number {

@@ -2,7 +2,7 @@
 
 import { unreachable } from '#base/assert.ts';
 import { classNames } from '#renderer/ui/class-names.ts';
-import { useFormats } from '../text/use-formats.ts';
+import { useFormats } from '../shared/text/use-formats.ts';
 import type { Link, LinkState } from './links.ts';
 import {
   degreesOf,

@@ -3,7 +3,7 @@ import { byImplementation, type EngineName } from '#api/engine/engines.ts';
 import { unreportedFields } from '#api/engine/unreported-fields.ts';
 import type { EnsembleView, MemberView } from '#api/ensemble/ensemble.ts';
 import { cutLinks } from '#renderer/store/selectors.ts';
-import { conditionOf, isCurrent } from '../member-display/member-state.ts';
+import { conditionOf, isCurrent } from '../shared/member-display/member-state.ts';
 
 /** Members ping each other more often than this, even when idle. */
 const silentAfterMs = 2_500;

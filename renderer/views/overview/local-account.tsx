@@ -3,9 +3,9 @@ import type { ComponentProps } from 'react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectIsPractice } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { ObservedAccount } from '../account/observed-account.tsx';
-import { OutcomePanel } from '../experiments/outcome-panel.tsx';
 import { IncidentOffer, selectHasOutageToDiagnose } from '../recovery/incident-offer.tsx';
+import { ObservedAccount } from '../shared/account/observed-account.tsx';
+import { OutcomePanel } from './experiments/outcome-panel.tsx';
 
 export function LocalAccount(props: ComponentProps<typeof OutcomePanel>) {
   const t = useTranslate();

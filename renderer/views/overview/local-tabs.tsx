@@ -8,21 +8,21 @@ import { selectEnsemble, selectIsLive, selectIsPractice } from '#renderer/store/
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
-import { useUnavailableReason } from '../capabilities/use-capability.ts';
-import { selectFailures } from '../commands/use-failures.ts';
 import { EvidenceMenu } from '../drills/evidence-menu.tsx';
-import { ClientTable } from '../experiments/client-table.tsx';
-import { periodOf } from '../experiments/use-shown-failure.ts';
-import { ReplayState } from '../replay/replay-view.tsx';
-import type { Replay } from '../replay/use-replay.ts';
-import type { FailureTimeline } from '../timeline/use-timeline.ts';
+import { useUnavailableReason } from '../shared/capabilities/use-capability.ts';
+import { selectFailures } from '../shared/commands/use-failures.ts';
+import { ReplayState } from '../shared/replay/replay-view.tsx';
+import type { Replay } from '../shared/replay/use-replay.ts';
+import type { FailureTimeline } from '../shared/timeline/use-timeline.ts';
+import { ClientTable } from './experiments/client-table.tsx';
+import { periodOf } from './experiments/use-shown-failure.ts';
 import { LazyChangeDialog } from './lazy-dialogs.tsx';
 import { LazyWorkload } from './lazy-workload.tsx';
 import { MemberTable } from './member-table.tsx';
 import { type OverviewTab, OverviewTabs } from './overview-tabs.tsx';
 
 const ApplicationSummary = lazy(async () => ({
-  default: (await import('../applications/application-summary.tsx')).ApplicationSummary,
+  default: (await import('../shared/applications/application-summary.tsx')).ApplicationSummary,
 }));
 
 /** The experiment on locks has two clients, and the workload has one lane. */

@@ -19,7 +19,7 @@ import type { EnsembleView, MemberView } from '#api/ensemble/ensemble.ts';
 import { released } from '#base/released-names.ts';
 import type { Translate } from '#renderer/i18n/translate.ts';
 import type { MemberOperation } from '#renderer/store/operation.ts';
-import { conditionLabels, conditionOf } from '../member-display/member-state.ts';
+import { conditionLabels, conditionOf } from '../shared/member-display/member-state.ts';
 
 /** Membership changes have several steps and their own dialog. */
 export type MemberChange = 'promote' | 'replace' | 'remove';

@@ -19,7 +19,7 @@ import {
   X,
 } from 'lucide-react';
 import { released } from '#base/released-names.ts';
-import type { MemberCondition } from '../member-display/member-state.ts';
+import type { MemberCondition } from '../shared/member-display/member-state.ts';
 import type { MemberProblemKind } from './member-problems.ts';
 import type { Point } from './ring-geometry.ts';
 

@@ -8,12 +8,12 @@ import { selectQuery } from '#renderer/store/queries.ts';
 import { selectEngine, selectEnsemble } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Menu, MenuHeading, MenuItem, MenuSeparator } from '#renderer/ui/menu.tsx';
-import { isSupported } from '../capabilities/operation-capabilities.ts';
-import { useUnavailableReason } from '../capabilities/use-capability.ts';
-import { useQuery } from '../commands/use-query.ts';
-import { useCanPause } from '../context/host-context.tsx';
-import { useOperations } from '../context/operations-context.tsx';
-import { adminPortOf } from '../member-display/member-state.ts';
+import { isSupported } from '../shared/capabilities/operation-capabilities.ts';
+import { useUnavailableReason } from '../shared/capabilities/use-capability.ts';
+import { useQuery } from '../shared/commands/use-query.ts';
+import { useCanPause } from '../shared/context/host-context.tsx';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { adminPortOf } from '../shared/member-display/member-state.ts';
 import { type ConfirmedOperation, needsMemberConfirmation } from './confirmed-operation.ts';
 import { LazyChangeDialog, LazyConfirmOperation } from './lazy-dialogs.tsx';
 import {

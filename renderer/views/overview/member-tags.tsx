@@ -18,7 +18,7 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectEngine, selectEnsemble } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Tag, type Tone } from '#renderer/ui/tag.tsx';
-import { conditionLabels, type MemberCondition } from '../member-display/member-state.ts';
+import { conditionLabels, type MemberCondition } from '../shared/member-display/member-state.ts';
 import { memberProblems } from './member-problems.ts';
 
 const roles: Readonly<Record<MemberRole, { readonly tone: Tone; readonly icon: ReactNode }>> = {

@@ -6,13 +6,13 @@ import { selectNow } from '#renderer/store/selectors.ts';
 import { useSelect, useStore } from '#renderer/store/store-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { type Tab, Tabs } from '#renderer/ui/tabs.tsx';
-import { EventsTab } from '../events/events-drawer.tsx';
-import { PlaybackControls } from '../replay/playback-controls.tsx';
-import type { Replay } from '../replay/use-replay.ts';
-import { useFormats } from '../text/use-formats.ts';
-import { EnsembleTimeline, ZoomButtons } from '../timeline/ensemble-timeline.tsx';
-import type { FailureTimeline } from '../timeline/use-timeline.ts';
-import { useZoom } from '../timeline/use-zoom.ts';
+import { EventsTab } from '../frame/events/events-drawer.tsx';
+import { PlaybackControls } from '../shared/replay/playback-controls.tsx';
+import type { Replay } from '../shared/replay/use-replay.ts';
+import { useFormats } from '../shared/text/use-formats.ts';
+import { EnsembleTimeline, ZoomButtons } from '../shared/timeline/ensemble-timeline.tsx';
+import type { FailureTimeline } from '../shared/timeline/use-timeline.ts';
+import { useZoom } from '../shared/timeline/use-zoom.ts';
 
 /** A position this close to the present returns to the live view. */
 const liveThresholdMs = 300;

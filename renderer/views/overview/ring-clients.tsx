@@ -7,8 +7,8 @@ import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectQuery } from '#renderer/store/queries.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
-import { useQuery } from '../commands/use-query.ts';
 import { useClientFault } from '../faults/use-client-fault.tsx';
+import { useQuery } from '../shared/commands/use-query.ts';
 import { clientPosition, type MemberPositions } from './ring-geometry.ts';
 import { useRovingFocus } from './use-roving-focus.ts';
 

@@ -7,8 +7,8 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectEnsemble } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
-import { useOperate } from '../commands/use-operate.ts';
-import { useIsReplay } from '../context/replay-context.tsx';
+import { useOperate } from '../shared/commands/use-operate.ts';
+import { useIsReplay } from '../shared/context/replay-context.tsx';
 
 export function StartButton({
   member: { id, process, standing },

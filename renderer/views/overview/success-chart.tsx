@@ -4,7 +4,7 @@ import type { WorkloadSecond } from '#api/workload/workload.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { ChartBand, TimeRange } from '#renderer/ui/chart-model.ts';
 import { TimeChart } from '#renderer/ui/time-chart.tsx';
-import { useFormats } from '../text/use-formats.ts';
+import { useFormats } from '../shared/text/use-formats.ts';
 
 export function SuccessChart(props: {
   readonly seconds: readonly WorkloadSecond[];

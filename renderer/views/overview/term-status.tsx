@@ -6,9 +6,9 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { Translate } from '#renderer/i18n/translate.ts';
 import { leaderTerm } from '#renderer/store/leader-term.ts';
 import { classNames } from '#renderer/ui/class-names.ts';
-import { conditionOf } from '../member-display/member-state.ts';
-import { useAge } from '../text/use-age.ts';
-import { useFormats } from '../text/use-formats.ts';
+import { conditionOf } from '../shared/member-display/member-state.ts';
+import { useAge } from '../shared/text/use-age.ts';
+import { useFormats } from '../shared/text/use-formats.ts';
 import type { Vote } from './links.ts';
 import type { RingLayout } from './ring-geometry.ts';
 

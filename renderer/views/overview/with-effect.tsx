@@ -7,11 +7,11 @@ import { useSelect, useStore } from '#renderer/store/store-context.tsx';
 import { IconButton } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { Panel } from '#renderer/ui/panel.tsx';
-import { useObservedHeadline } from '../account/observed-account.tsx';
-import { useShownFailure } from '../experiments/use-shown-failure.ts';
-import { EnsembleTimeline, ZoomButtons } from '../timeline/ensemble-timeline.tsx';
-import { useTimeline } from '../timeline/use-timeline.ts';
-import { useZoom } from '../timeline/use-zoom.ts';
+import { useObservedHeadline } from '../shared/account/observed-account.tsx';
+import { EnsembleTimeline, ZoomButtons } from '../shared/timeline/ensemble-timeline.tsx';
+import { useTimeline } from '../shared/timeline/use-timeline.ts';
+import { useZoom } from '../shared/timeline/use-zoom.ts';
+import { useShownFailure } from './experiments/use-shown-failure.ts';
 import { LocalAccount } from './local-account.tsx';
 
 /** With `needsRoom`, they are a strip with the headline until the user unfolds them. */

@@ -6,7 +6,7 @@ import { classNames } from '#renderer/ui/class-names.ts';
 import { Hint } from '#renderer/ui/hint.tsx';
 import { Message } from '#renderer/ui/message.tsx';
 import { TimeChart } from '#renderer/ui/time-chart.tsx';
-import { useFormats } from '../text/use-formats.ts';
+import { useFormats } from '../shared/text/use-formats.ts';
 import { countUnsuccessful, outageBands, SuccessChart } from './success-chart.tsx';
 
 const shownSeconds = 120;

@@ -14,9 +14,9 @@ import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Field, Select, TextInput } from '#renderer/ui/field.tsx';
 import { ProgressBar } from '#renderer/ui/progress-bar.tsx';
-import { useCommand } from '../commands/use-command.ts';
-import { useQuery } from '../commands/use-query.ts';
-import { FailureText } from '../text/failure-text.tsx';
+import { useCommand } from '../shared/commands/use-command.ts';
+import { useQuery } from '../shared/commands/use-query.ts';
+import { FailureText } from '../shared/text/failure-text.tsx';
 
 const sizesMiB = { kafka: 46, hdfs: 64 };
 

@@ -9,8 +9,8 @@ import { Button } from '#renderer/ui/button.tsx';
 import { Dialog } from '#renderer/ui/dialog.tsx';
 import { type Fact, FactList } from '#renderer/ui/fact-list.tsx';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
-import { ServerText } from '../text/server-text.tsx';
-import { useFormats } from '../text/use-formats.ts';
+import { ServerText } from '../shared/text/server-text.tsx';
+import { useFormats } from '../shared/text/use-formats.ts';
 
 const maxListedLostWrites = 100;
 

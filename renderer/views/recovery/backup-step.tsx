@@ -3,9 +3,9 @@
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { routeHash } from '#renderer/store/route.ts';
-import { CommandButton } from '../commands/command-button.tsx';
-import { useQuery } from '../commands/use-query.ts';
-import { useAge } from '../text/use-age.ts';
+import { CommandButton } from '../shared/commands/command-button.tsx';
+import { useQuery } from '../shared/commands/use-query.ts';
+import { useAge } from '../shared/text/use-age.ts';
 import type { MethodStep } from './step.ts';
 
 export function useBackupStep({ health }: EnsembleView): MethodStep {

@@ -4,10 +4,10 @@ import { Check, Minus } from 'lucide-react';
 import type { ChangeRequest } from '#api/ensemble/changes.ts';
 import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import { CommandButton } from '../commands/command-button.tsx';
-import { useQuery } from '../commands/use-query.ts';
 import { changeTitles } from '../overview/change-labels.ts';
-import { FailureText } from '../text/failure-text.tsx';
+import { CommandButton } from '../shared/commands/command-button.tsx';
+import { useQuery } from '../shared/commands/use-query.ts';
+import { FailureText } from '../shared/text/failure-text.tsx';
 import { stepLabels } from './change-steps.tsx';
 import { ServerRejectionNote } from './rejection-note.tsx';
 

@@ -7,10 +7,10 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Banner } from '#renderer/ui/banner.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { ProgressBar } from '#renderer/ui/progress-bar.tsx';
-import { CommandButton } from '../commands/command-button.tsx';
 import { changeTitles, stepLabels as shortStepLabels } from '../overview/change-labels.ts';
-import { ServerText } from '../text/server-text.tsx';
-import { useFormats } from '../text/use-formats.ts';
+import { CommandButton } from '../shared/commands/command-button.tsx';
+import { ServerText } from '../shared/text/server-text.tsx';
+import { useFormats } from '../shared/text/use-formats.ts';
 
 const removalSteps = ['handOver', released.changeStep.removeMember, 'stopProcess', 'archive'] as const;
 const joinSteps = ['makeDirectory', 'introduce', 'addLearner', 'catchUp', 'promote'] as const;

@@ -12,9 +12,9 @@ import { classNames } from '#renderer/ui/class-names.ts';
 import { Hint } from '#renderer/ui/hint.tsx';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
-import { ServerText } from '../text/server-text.tsx';
-import { useAge } from '../text/use-age.ts';
-import { useFormats } from '../text/use-formats.ts';
+import { ServerText } from '../shared/text/server-text.tsx';
+import { useAge } from '../shared/text/use-age.ts';
+import { useFormats } from '../shared/text/use-formats.ts';
 
 const cell = 'h-8 px-2 text-left whitespace-nowrap first:pl-0';
 const dimmedCell = `${cell} text-ink-3`;

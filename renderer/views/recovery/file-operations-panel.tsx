@@ -8,7 +8,7 @@ import type { LabelKey } from '#renderer/i18n/translate.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Field, Select } from '#renderer/ui/field.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
-import { CommandButton } from '../commands/command-button.tsx';
+import { CommandButton } from '../shared/commands/command-button.tsx';
 
 type Action = DirectoryAction['act'];
 

@@ -5,9 +5,9 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectIsLive } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { ConfirmPhrase } from '#renderer/ui/confirm-phrase.tsx';
-import { useCommand } from '../commands/use-command.ts';
-import { useOperations } from '../context/operations-context.tsx';
-import { FailureText } from '../text/failure-text.tsx';
+import { useCommand } from '../shared/commands/use-command.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { FailureText } from '../shared/text/failure-text.tsx';
 
 export function ForceApply(props: {
   readonly plan: RecoveryPlan;

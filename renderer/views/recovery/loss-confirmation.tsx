@@ -5,7 +5,7 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 import { useBlocked } from '#renderer/ui/blocked.tsx';
 import { Checkbox } from '#renderer/ui/checkbox.tsx';
-import { useAge } from '../text/use-age.ts';
+import { useAge } from '../shared/text/use-age.ts';
 import { type Confirmations, permanentLossKey } from './use-confirmations.ts';
 
 const findings = {

@@ -1,7 +1,7 @@
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { RecoveryScan, ScannedMember } from '#api/recovery/recovery.ts';
 import { released } from '#base/released-names.ts';
-import { FindingActionButton } from '../findings/finding-action-button.tsx';
+import { FindingActionButton } from '../shared/findings/finding-action-button.tsx';
 import { FenceFacts } from './fence-facts.tsx';
 import { LossConfirmation } from './loss-confirmation.tsx';
 import type { MethodStep } from './step.ts';

@@ -7,8 +7,8 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { routeHash } from '#renderer/store/route.ts';
 import { FactList } from '#renderer/ui/fact-list.tsx';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
-import { operationLabels } from '../log/operation-labels.ts';
-import { useFormats } from '../text/use-formats.ts';
+import { operationLabels } from '../logs/raft-log/operation-labels.ts';
+import { useFormats } from '../shared/text/use-formats.ts';
 
 export function PlanFacts(props: { readonly plan: RecoveryPlan; readonly scan: RecoveryScan }) {
   const t = useTranslate();

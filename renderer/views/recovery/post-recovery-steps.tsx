@@ -5,7 +5,7 @@ import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useBlocked } from '#renderer/ui/blocked.tsx';
 import { Checkbox } from '#renderer/ui/checkbox.tsx';
-import { CommandButton } from '../commands/command-button.tsx';
+import { CommandButton } from '../shared/commands/command-button.tsx';
 import { ChangeSteps, isUnfinished } from './change-steps.tsx';
 import { RecoveryCheckList } from './recovery-check-list.tsx';
 import { allChecksPassed } from './recovery-checks.ts';

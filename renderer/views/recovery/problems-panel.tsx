@@ -11,10 +11,10 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectNow } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
-import { useOperations } from '../context/operations-context.tsx';
-import { FindingActionButton } from '../findings/finding-action-button.tsx';
-import { ServerText } from '../text/server-text.tsx';
-import { useFindingTitle } from '../text/use-engine-text.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { FindingActionButton } from '../shared/findings/finding-action-button.tsx';
+import { ServerText } from '../shared/text/server-text.tsx';
+import { useFindingTitle } from '../shared/text/use-engine-text.ts';
 
 interface ProblemsProps {
   readonly ensemble: EnsembleView;

@@ -7,11 +7,11 @@ import { selectIsLive } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { ConfirmPhrase } from '#renderer/ui/confirm-phrase.tsx';
 import { FactList } from '#renderer/ui/fact-list.tsx';
-import { useCommand } from '../commands/use-command.ts';
-import { useFreshQuery } from '../commands/use-fresh-query.ts';
-import { useOperations } from '../context/operations-context.tsx';
-import { FailureText } from '../text/failure-text.tsx';
-import { useFormats } from '../text/use-formats.ts';
+import { useCommand } from '../shared/commands/use-command.ts';
+import { useFreshQuery } from '../shared/commands/use-fresh-query.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { FailureText } from '../shared/text/failure-text.tsx';
+import { useFormats } from '../shared/text/use-formats.ts';
 
 const phrase = 'rebuild';
 

@@ -9,7 +9,7 @@ import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Message } from '#renderer/ui/message.tsx';
-import { useQuery } from '../commands/use-query.ts';
+import { useQuery } from '../shared/commands/use-query.ts';
 import { unreadableMembers } from './loss-confirmation.tsx';
 import { confirmLossStep, fenceStep } from './loss-steps.tsx';
 import { MethodLink, permittedMethod } from './method-link.tsx';

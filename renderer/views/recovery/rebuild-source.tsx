@@ -4,8 +4,8 @@ import type { BackupView } from '#api/recovery/backups.ts';
 import { hexId } from '#base/ids.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Field, Select } from '#renderer/ui/field.tsx';
-import { CommandButton } from '../commands/command-button.tsx';
-import { useAge } from '../text/use-age.ts';
+import { CommandButton } from '../shared/commands/command-button.tsx';
+import { useAge } from '../shared/text/use-age.ts';
 
 export function RebuildSource(props: {
   readonly backups: readonly BackupView[];

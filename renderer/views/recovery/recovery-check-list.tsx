@@ -6,9 +6,9 @@ import { fail, ok, type Result } from '#base/result.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { Failure } from '#renderer/store/failure.ts';
 import { Button } from '#renderer/ui/button.tsx';
-import { useOperations } from '../context/operations-context.tsx';
-import { FailureText } from '../text/failure-text.tsx';
-import { useFormats } from '../text/use-formats.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { FailureText } from '../shared/text/failure-text.tsx';
+import { useFormats } from '../shared/text/use-formats.ts';
 import type { CheckStatus, RecoveryChecks } from './recovery-checks.ts';
 
 export function RecoveryCheckList({ checks }: { readonly checks: RecoveryChecks }) {

@@ -4,7 +4,7 @@ import { ShieldAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { ApiError } from '#api/errors.ts';
 import { joinText } from '#i18n/message.ts';
-import { ServerText } from '../text/server-text.tsx';
+import { ServerText } from '../shared/text/server-text.tsx';
 
 export function RejectionNote(props: {
   readonly reason: ReactNode;

@@ -6,9 +6,9 @@ import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Select, TextInput } from '#renderer/ui/field.tsx';
-import { useUnavailableReason } from '../capabilities/use-capability.ts';
-import { CommandButton } from '../commands/command-button.tsx';
-import { FindingActionButton, repairLabels } from '../findings/finding-action-button.tsx';
+import { useUnavailableReason } from '../shared/capabilities/use-capability.ts';
+import { CommandButton } from '../shared/commands/command-button.tsx';
+import { FindingActionButton, repairLabels } from '../shared/findings/finding-action-button.tsx';
 
 export function RepairsPanel({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();

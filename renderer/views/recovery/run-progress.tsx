@@ -2,7 +2,7 @@
 
 import { Check, CircleDashed, LoaderCircle } from 'lucide-react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import { useFormats } from '../text/use-formats.ts';
+import { useFormats } from '../shared/text/use-formats.ts';
 import type { RecoveryRun } from './recovery-run.ts';
 
 const stages = [

@@ -2,8 +2,8 @@
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
-import { FailureText } from '../text/failure-text.tsx';
-import { useAge } from '../text/use-age.ts';
+import { FailureText } from '../shared/text/failure-text.tsx';
+import { useAge } from '../shared/text/use-age.ts';
 import { DirectoriesTable, ScanNote } from './directories-table.tsx';
 import type { ScanState } from './use-scan.ts';
 

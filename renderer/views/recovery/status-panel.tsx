@@ -2,8 +2,8 @@
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { NextStep } from '#api/recovery/next-step.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import { NextStepView } from '../next-step/next-step-view.tsx';
-import { StartAgain } from '../next-step/start-again.tsx';
+import { NextStepView } from '../shared/next-step/next-step-view.tsx';
+import { StartAgain } from '../shared/next-step/start-again.tsx';
 
 export function StatusPanel(props: { readonly ensemble: EnsembleView; readonly step: NextStep | null }) {
   const t = useTranslate();

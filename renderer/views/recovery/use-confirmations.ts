@@ -1,7 +1,7 @@
 /** Operator confirmations. The server stores them, so they survive a reload and appear in every console. */
 import type { ManualConfirmation } from '#api/recovery/recovery.ts';
-import { useQuery } from '../commands/use-query.ts';
-import { useOperations } from '../context/operations-context.tsx';
+import { useQuery } from '../shared/commands/use-query.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
 
 export interface Confirmations {
   readonly entries: readonly ManualConfirmation[];

@@ -9,7 +9,7 @@ import { type QueryState, selectQuery } from '#renderer/store/queries.ts';
 import { selectIsLive, selectMembers } from '#renderer/store/selectors.ts';
 import type { AppState } from '#renderer/store/state.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useOperations } from '../context/operations-context.tsx';
+import { useOperations } from '../shared/context/operations-context.tsx';
 
 export interface ScanState {
   readonly reading: QueryState<RecoveryScan>;

@@ -8,8 +8,8 @@ import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
 import { Segmented } from '#renderer/ui/segmented.tsx';
-import { useOperations } from '../context/operations-context.tsx';
 import { languageChoices } from '../frame/appearance-menu.tsx';
+import { useOperations } from '../shared/context/operations-context.tsx';
 
 export function AppearanceSection() {
   const t = useTranslate();

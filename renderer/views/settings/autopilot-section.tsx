@@ -12,10 +12,10 @@ import { Button } from '#renderer/ui/button.tsx';
 import { Message } from '#renderer/ui/message.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
 import { Switch } from '#renderer/ui/switch.tsx';
-import { CommandError } from '../commands/command-error.tsx';
-import { useCommand } from '../commands/use-command.ts';
-import { ServerText } from '../text/server-text.tsx';
-import { useAge } from '../text/use-age.ts';
+import { CommandError } from '../shared/commands/command-error.tsx';
+import { useCommand } from '../shared/commands/use-command.ts';
+import { ServerText } from '../shared/text/server-text.tsx';
+import { useAge } from '../shared/text/use-age.ts';
 import { policyHelp } from './policy-help.ts';
 
 export function AutopilotSection() {

@@ -8,7 +8,7 @@ import { selectEngine } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
 import { Segmented } from '#renderer/ui/segmented.tsx';
-import { CodeText } from '../text/code-text.tsx';
+import { CodeText } from '../shared/text/code-text.tsx';
 
 export function EnginePanel() {
   const t = useTranslate();

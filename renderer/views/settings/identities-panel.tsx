@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { RedactedSettings } from '#api/ensemble/settings.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
-import { CommandText } from '../context/host-context.tsx';
+import { CommandText } from '../shared/context/host-context.tsx';
 
 const command = 'muster settings --sasl-users FILE --super-digest DIGEST';
 

@@ -7,10 +7,10 @@ import { IconButton } from '#renderer/ui/button.tsx';
 import { FactList } from '#renderer/ui/fact-list.tsx';
 import { Message } from '#renderer/ui/message.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
-import { useOperations } from '../context/operations-context.tsx';
-import { adminPortOf } from '../member-display/member-state.ts';
-import { CodeText } from '../text/code-text.tsx';
-import { useFormats } from '../text/use-formats.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { adminPortOf } from '../shared/member-display/member-state.ts';
+import { CodeText } from '../shared/text/code-text.tsx';
+import { useFormats } from '../shared/text/use-formats.ts';
 import { EnginePanel } from './engine-panel.tsx';
 
 export function InstanceSection() {

@@ -16,8 +16,8 @@ import { Button, IconButton } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { KeyCaps } from '#renderer/ui/key-caps.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
-import { useOperations } from '../context/operations-context.tsx';
 import { groupLabel, shortcutGroups } from '../frame/shortcut-groups.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
 
 export function ShortcutsSection() {
   const t = useTranslate();

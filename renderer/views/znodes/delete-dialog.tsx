@@ -4,10 +4,10 @@ import type { ZnodeValue } from '#api/tree/znode.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Dialog, DialogButtons } from '#renderer/ui/dialog.tsx';
-import { useCan } from '../capabilities/use-can.ts';
-import { useCommand } from '../commands/use-command.ts';
-import { useOperations } from '../context/operations-context.tsx';
-import { TreeWarnings } from '../text/tree-warnings.tsx';
+import { useCan } from '../shared/capabilities/use-can.ts';
+import { useCommand } from '../shared/commands/use-command.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { TreeWarnings } from '../shared/text/tree-warnings.tsx';
 import { DeleteSubtrees } from './bulk/delete-subtrees.tsx';
 import { useIsRemote } from './remote/use-is-remote.ts';
 

@@ -14,7 +14,7 @@ import { isPendingTarget } from '#renderer/store/tree-jobs.ts';
 import { Button } from '#renderer/ui/button.tsx';
 import { DialogBoundary } from '#renderer/ui/dialog.tsx';
 import { Message } from '#renderer/ui/message.tsx';
-import { useCan } from '../capabilities/use-can.ts';
+import { useCan } from '../shared/capabilities/use-can.ts';
 import { useTreeTasks } from './bulk/tree-tasks.tsx';
 import { CreateDialog } from './create/create-dialog.tsx';
 import { DraftPanel } from './edit/draft-panel.tsx';

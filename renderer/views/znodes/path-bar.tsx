@@ -10,7 +10,7 @@ import { selectIsPractice, selectPath } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { isChanged } from '#renderer/store/znode-edit.ts';
 import { IconButton } from '#renderer/ui/button.tsx';
-import { useOperations } from '../context/operations-context.tsx';
+import { useOperations } from '../shared/context/operations-context.tsx';
 import { usePanes } from './panes/use-panes.ts';
 import { FavouriteButton, FavouritesMenu } from './path/favourites.tsx';
 import { PathInput } from './path/path-input.tsx';

@@ -9,9 +9,9 @@ import { encodeBytes } from '#renderer/format/bytes.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Menu, MenuItem } from '#renderer/ui/menu.tsx';
-import { CommandError } from '../commands/command-error.tsx';
-import type { CommandState } from '../commands/use-command.ts';
-import { useOperations } from '../context/operations-context.tsx';
+import { CommandError } from '../shared/commands/command-error.tsx';
+import type { CommandState } from '../shared/commands/use-command.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
 
 const root = '/muster-sample';
 

@@ -7,14 +7,14 @@ import { useSelect } from '#renderer/store/store-context.tsx';
 import { Banner } from '#renderer/ui/banner.tsx';
 import { type Column, DataTable } from '#renderer/ui/data-table.tsx';
 import { Message } from '#renderer/ui/message.tsx';
-import { useUnavailableReason } from '../capabilities/use-capability.ts';
-import { useQuery } from '../commands/use-query.ts';
-import { SessionLabel, useSessionsById } from '../sessions/session-label.tsx';
-import { WatchErrors } from '../sessions/watch-errors.tsx';
-import { watchKindLabels } from '../sessions/watch-kinds.ts';
-import { ZnodeLink } from '../sessions/znode-link.tsx';
-import { FailureText } from '../text/failure-text.tsx';
-import { useAge } from '../text/use-age.ts';
+import { useUnavailableReason } from '../shared/capabilities/use-capability.ts';
+import { useQuery } from '../shared/commands/use-query.ts';
+import { FailureText } from '../shared/text/failure-text.tsx';
+import { useAge } from '../shared/text/use-age.ts';
+import { SessionLabel, useSessionsById } from './sessions/session-label.tsx';
+import { WatchErrors } from './sessions/watch-errors.tsx';
+import { watchKindLabels } from './sessions/watch-kinds.ts';
+import { ZnodeLink } from './sessions/znode-link.tsx';
 
 type Watcher = WatchedPath['watchers'][number] & { readonly path: string };
 

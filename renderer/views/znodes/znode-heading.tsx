@@ -14,12 +14,12 @@ import { routeHash } from '#renderer/store/route.ts';
 import { useBlocked } from '#renderer/ui/blocked.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { DialogBoundary } from '#renderer/ui/dialog.tsx';
-import { useOperations } from '../context/operations-context.tsx';
-import { SessionLabel, useSessionsById } from '../sessions/session-label.tsx';
-import { useShortcut } from '../shortcuts/use-shortcut.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { useShortcut } from '../shared/shortcuts/use-shortcut.ts';
 import { CreateDialog } from './create/create-dialog.tsx';
 import { DeleteDialog } from './delete-dialog.tsx';
 import { usePane } from './panes/pane-context.tsx';
+import { SessionLabel, useSessionsById } from './sessions/session-label.tsx';
 import { KindTag } from './stat/kind-tag.tsx';
 import { useEncoding } from './value/value-encoding.tsx';
 

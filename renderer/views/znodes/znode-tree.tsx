@@ -9,8 +9,8 @@ import { layoutTree, positionOf, rowAt, type TreeLayout } from '#renderer/store/
 import { Banner } from '#renderer/ui/banner.tsx';
 import type { TreeChoice } from '#renderer/ui/tree-item.ts';
 import { TreeView } from '#renderer/ui/tree-view.tsx';
-import { useCan } from '../capabilities/use-can.ts';
-import { useOperations } from '../context/operations-context.tsx';
+import { useCan } from '../shared/capabilities/use-can.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
 import { usePanes } from './panes/use-panes.ts';
 import { SelectionBar } from './tree/selection-bar.tsx';
 import { TreeFooter } from './tree/tree-footer.tsx';

@@ -8,7 +8,7 @@ import { routeHash } from '#renderer/store/route.ts';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { ProgressBar } from '#renderer/ui/progress-bar.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
-import { useLocalText } from '../../text/use-local-text.ts';
+import { useLocalText } from '../../shared/text/use-local-text.ts';
 import { DrillListPage } from '../drill-list-page.tsx';
 import { Duration } from '../drill-tags.tsx';
 import { NextDrill, NextStepCard } from '../next-drill.tsx';

@@ -3,8 +3,8 @@ import { ArrowRight } from 'lucide-react';
 import type { CourseStep } from '#drills/course/tracks.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
-import { useOperations } from '../../context/operations-context.tsx';
-import { useLocalText } from '../../text/use-local-text.ts';
+import { useOperations } from '../../shared/context/operations-context.tsx';
+import { useLocalText } from '../../shared/text/use-local-text.ts';
 import { stepRoute } from './step-route.ts';
 import { useCourseTexts } from './use-course-texts.ts';
 

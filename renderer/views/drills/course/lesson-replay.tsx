@@ -8,12 +8,12 @@ import { useEngineTranslate } from '#renderer/i18n/language-context.tsx';
 import { labText } from '#renderer/i18n/messages/lab.en.ts';
 import { Button } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
-import { useLabText } from '../../lab/use-lab-text.ts';
-import { Cell } from '../../log-strips/log-strips.tsx';
-import { divergenceOf, type StripLog } from '../../log-strips/strip-layout.ts';
 import { LinkLine, VoteArrow } from '../../overview/link-lines.tsx';
 import { MemberDisc, Patterns } from '../../overview/member-disc.tsx';
 import { computeRingLayout, ringPosition } from '../../overview/ring-geometry.ts';
+import { Cell } from '../../shared/log-strips/log-strips.tsx';
+import { divergenceOf, type StripLog } from '../../shared/log-strips/strip-layout.ts';
+import { useLabText } from '../lab/use-lab-text.ts';
 
 const ringSize = { width: 340, height: 220, rem: 16 } as const;
 

@@ -3,11 +3,11 @@ import type { LessonName } from '#drills/course/lessons.ts';
 import { prunedTree, rareCases, rareNames, routine } from '#drills/course/routine.ts';
 import { hasPosixShell } from '#drills/course/taught-commands.ts';
 import { hasReached } from '#drills/course/tracks.ts';
-import { useHost } from '../../context/host-context.tsx';
-import { Instructions, RoutineTree, useRoutineTexts } from '../../runbook/routine-tree.tsx';
-import { RunbookText } from '../../runbook/runbook-text.tsx';
-import { SaveScriptButton } from '../../runbook/save-script-button.tsx';
-import { CodeText } from '../../text/code-text.tsx';
+import { useHost } from '../../shared/context/host-context.tsx';
+import { Instructions, RoutineTree, useRoutineTexts } from '../../shared/runbook/routine-tree.tsx';
+import { RunbookText } from '../../shared/runbook/runbook-text.tsx';
+import { SaveScriptButton } from '../../shared/runbook/save-script-button.tsx';
+import { CodeText } from '../../shared/text/code-text.tsx';
 import { ShellCommand } from './shell-command.tsx';
 import { TaughtCommands } from './taught-commands.tsx';
 

@@ -2,7 +2,7 @@
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { useBlocked } from '#renderer/ui/blocked.tsx';
-import { useLastTerminalTab, useTypeInTerminal } from '../../terminal/use-open-terminal.ts';
+import { useLastTerminalTab, useTypeInTerminal } from '../../frame/terminal/use-open-terminal.ts';
 import { selectOwnRun } from '../run-selectors.ts';
 
 const look = 'mt-0.5 w-full rounded border bg-surface px-1.5 py-1 font-mono text-xs wrap-anywhere';

@@ -11,8 +11,8 @@ import {
 import { readTerminalKey } from '#renderer/bridge/console-navigation.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Banner } from '#renderer/ui/banner.tsx';
-import { useHost } from '../../context/host-context.tsx';
-import { CodeText } from '../../text/code-text.tsx';
+import { useHost } from '../../shared/context/host-context.tsx';
+import { CodeText } from '../../shared/text/code-text.tsx';
 import { ShellCommand } from './shell-command.tsx';
 import { useCourseTexts } from './use-course-texts.ts';
 

@@ -3,7 +3,7 @@
 import { type Course, courseOf } from '#drills/course/tracks.ts';
 import { selectPreferences } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useQuery } from '../../commands/use-query.ts';
+import { useQuery } from '../../shared/commands/use-query.ts';
 
 export function useCourse(): Course | null {
   const drills = useQuery('drill.list', {}).query.last?.value;

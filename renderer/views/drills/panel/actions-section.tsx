@@ -3,9 +3,9 @@ import { type DrillRunView, textIn } from '#api/drills/drills.ts';
 import { stopwatch } from '#renderer/format/time.ts';
 import { useEngine, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
-import { CodeText } from '../../text/code-text.tsx';
-import { ServerText } from '../../text/server-text.tsx';
-import { useLocalText } from '../../text/use-local-text.ts';
+import { CodeText } from '../../shared/text/code-text.tsx';
+import { ServerText } from '../../shared/text/server-text.tsx';
+import { useLocalText } from '../../shared/text/use-local-text.ts';
 import { Section } from './section.tsx';
 
 export function ActionsSection({ run }: { readonly run: DrillRunView }) {

@@ -2,7 +2,7 @@
 import type { WorkloadSecond } from '#api/workload/workload.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useFormats } from '../../text/use-formats.ts';
+import { useFormats } from '../../shared/text/use-formats.ts';
 import { Section } from './section.tsx';
 
 /** The number of bars that fit the panel width. */

@@ -12,7 +12,7 @@ import { searchCauses } from '#drills/answers/search-causes.ts';
 import { capitalize } from '#i18n/template.ts';
 import { useEngine, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { TextInput } from '#renderer/ui/field.tsx';
-import { useLocalText } from '../../text/use-local-text.ts';
+import { useLocalText } from '../../shared/text/use-local-text.ts';
 import { skillLabels } from '../skill-labels.ts';
 
 export function CauseList(props: {

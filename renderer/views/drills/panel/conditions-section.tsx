@@ -2,7 +2,7 @@
 import { Check, X } from 'lucide-react';
 import type { SuccessCondition } from '#api/drills/drills.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import { ServerText } from '../../text/server-text.tsx';
+import { ServerText } from '../../shared/text/server-text.tsx';
 import { Section } from './section.tsx';
 
 interface ConditionsProps {

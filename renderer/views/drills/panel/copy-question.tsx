@@ -4,8 +4,8 @@ import { useState } from 'react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { TextInput } from '#renderer/ui/field.tsx';
-import { CommandError } from '../../commands/command-error.tsx';
-import { useCommand } from '../../commands/use-command.ts';
+import { CommandError } from '../../shared/commands/command-error.tsx';
+import { useCommand } from '../../shared/commands/use-command.ts';
 
 export function CopyQuestion({ members }: { readonly members: readonly number[] }) {
   const t = useTranslate();

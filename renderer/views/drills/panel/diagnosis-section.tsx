@@ -7,7 +7,7 @@ import { capitalize } from '#i18n/template.ts';
 import { stopwatch } from '#renderer/format/time.ts';
 import { useEngine, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
-import { useLocalText } from '../../text/use-local-text.ts';
+import { useLocalText } from '../../shared/text/use-local-text.ts';
 import { DiagnosisForm } from './diagnosis-form.tsx';
 import { Section } from './section.tsx';
 

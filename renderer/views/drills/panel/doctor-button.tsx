@@ -7,10 +7,10 @@ import { reasonKey, remedyFor } from '#api/findings/findings.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Dialog } from '#renderer/ui/dialog.tsx';
-import { CommandError } from '../../commands/command-error.tsx';
-import { useCommand } from '../../commands/use-command.ts';
-import { ServerText } from '../../text/server-text.tsx';
-import { useFindingTitle } from '../../text/use-engine-text.ts';
+import { CommandError } from '../../shared/commands/command-error.tsx';
+import { useCommand } from '../../shared/commands/use-command.ts';
+import { ServerText } from '../../shared/text/server-text.tsx';
+import { useFindingTitle } from '../../shared/text/use-engine-text.ts';
 import { ConditionList } from './conditions-section.tsx';
 import { isTimerRunning } from './is-timer-running.ts';
 

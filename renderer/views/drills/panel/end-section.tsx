@@ -3,8 +3,8 @@ import { useState } from 'react';
 import type { DrillRunView } from '#api/drills/drills.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
-import { CommandError } from '../../commands/command-error.tsx';
-import { useCommand } from '../../commands/use-command.ts';
+import { CommandError } from '../../shared/commands/command-error.tsx';
+import { useCommand } from '../../shared/commands/use-command.ts';
 
 const endings = {
   'drill.finish': { title: 'giveUp.start', prompt: 'giveUp.prompt', confirm: 'giveUp.confirm' },

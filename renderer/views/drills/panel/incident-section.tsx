@@ -7,10 +7,10 @@ import { useEngine, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { Tag } from '#renderer/ui/tag.tsx';
-import { CommandError } from '../../commands/command-error.tsx';
-import { useCommand } from '../../commands/use-command.ts';
-import { CodeText } from '../../text/code-text.tsx';
-import { useLocalText } from '../../text/use-local-text.ts';
+import { CommandError } from '../../shared/commands/command-error.tsx';
+import { useCommand } from '../../shared/commands/use-command.ts';
+import { CodeText } from '../../shared/text/code-text.tsx';
+import { useLocalText } from '../../shared/text/use-local-text.ts';
 import { isTimerRunning } from './is-timer-running.ts';
 import { Section } from './section.tsx';
 

@@ -3,8 +3,8 @@
 import { headlineOf } from '#api/drills/drill-report.ts';
 import type { DrillRunView } from '#api/drills/drills.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import { CommandText } from '../../context/host-context.tsx';
-import { useOperations } from '../../context/operations-context.tsx';
+import { CommandText } from '../../shared/context/host-context.tsx';
+import { useOperations } from '../../shared/context/operations-context.tsx';
 
 const scoredLabels = {
   passed: 'drillOutcome.passed',

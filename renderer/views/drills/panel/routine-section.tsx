@@ -6,7 +6,7 @@ import { hasPosixShell } from '#drills/course/taught-commands.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectEngine } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useHost } from '../../context/host-context.tsx';
+import { useHost } from '../../shared/context/host-context.tsx';
 import { Routine } from '../course/routine-view.tsx';
 import { NoShellNotice, TaughtCommands } from '../course/taught-commands.tsx';
 import { Section } from './section.tsx';

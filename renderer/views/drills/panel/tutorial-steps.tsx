@@ -3,8 +3,8 @@
 import { useEffect, useRef } from 'react';
 import type { DrillRunView, TutorialStep } from '#api/drills/drills.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import { CommandButton } from '../../commands/command-button.tsx';
-import { ServerText } from '../../text/server-text.tsx';
+import { CommandButton } from '../../shared/commands/command-button.tsx';
+import { ServerText } from '../../shared/text/server-text.tsx';
 import { ConditionList } from './conditions-section.tsx';
 import { Decision } from './decision-section.tsx';
 import { DiagnosisForm } from './diagnosis-form.tsx';

@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import type { DrillRunView } from '#api/drills/drills.ts';
 import { selectEngine, selectMembers } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useLastTerminalTab, useOpenTerminal } from '../../terminal/use-open-terminal.ts';
+import { useLastTerminalTab, useOpenTerminal } from '../../frame/terminal/use-open-terminal.ts';
 import { isTimerRunning } from './is-timer-running.ts';
 
 export function useDrillTerminal(run: DrillRunView): void {

@@ -6,10 +6,10 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Dialog } from '#renderer/ui/dialog.tsx';
 import { ProgressBar } from '#renderer/ui/progress-bar.tsx';
-import { CommandError } from '../../commands/command-error.tsx';
-import { useCommand } from '../../commands/use-command.ts';
-import { HistoryChart } from '../../copies/history-chart.tsx';
-import { TransactionList } from '../../copies/transaction-list.tsx';
+import { CommandError } from '../../shared/commands/command-error.tsx';
+import { useCommand } from '../../shared/commands/use-command.ts';
+import { HistoryChart } from '../copies/history-chart.tsx';
+import { TransactionList } from '../copies/transaction-list.tsx';
 
 export function CompareButton() {
   const t = useTranslate();

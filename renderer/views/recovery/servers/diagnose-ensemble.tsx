@@ -4,10 +4,10 @@ import { Stethoscope } from 'lucide-react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
-import { CommandError } from '../../commands/command-error.tsx';
-import { useCommand } from '../../commands/use-command.ts';
-import { useOperations } from '../../context/operations-context.tsx';
-import { incidentRoute } from '../../incident/use-incident.ts';
+import { incidentRoute } from '../../incidents/use-incident.ts';
+import { CommandError } from '../../shared/commands/command-error.tsx';
+import { useCommand } from '../../shared/commands/use-command.ts';
+import { useOperations } from '../../shared/context/operations-context.tsx';
 
 /** `isCompact` leaves out the frame and the explanation. */
 export function DiagnoseEnsemble({

@@ -8,11 +8,11 @@ import { Button } from '#renderer/ui/button.tsx';
 import { CodeEditor } from '#renderer/ui/code-editor.tsx';
 import { DiffView } from '#renderer/ui/diff-view.tsx';
 import { Message } from '#renderer/ui/message.tsx';
-import { CommandError } from '../../commands/command-error.tsx';
-import { useCommand } from '../../commands/use-command.ts';
-import { useQuery } from '../../commands/use-query.ts';
-import { useOperations } from '../../context/operations-context.tsx';
-import { FailureText } from '../../text/failure-text.tsx';
+import { CommandError } from '../../shared/commands/command-error.tsx';
+import { useCommand } from '../../shared/commands/use-command.ts';
+import { useQuery } from '../../shared/commands/use-query.ts';
+import { useOperations } from '../../shared/context/operations-context.tsx';
+import { FailureText } from '../../shared/text/failure-text.tsx';
 import { useEditorPhrases } from '../../znodes/value/use-editor-phrases.ts';
 import type { ListedFile } from './file-list.tsx';
 

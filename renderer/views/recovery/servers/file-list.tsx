@@ -7,10 +7,10 @@ import { Button, IconButton } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { Dialog, DialogButtons } from '#renderer/ui/dialog.tsx';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
-import { CommandError } from '../../commands/command-error.tsx';
-import { useCommand } from '../../commands/use-command.ts';
-import { useAge } from '../../text/use-age.ts';
-import { useFormats } from '../../text/use-formats.ts';
+import { CommandError } from '../../shared/commands/command-error.tsx';
+import { useCommand } from '../../shared/commands/use-command.ts';
+import { useAge } from '../../shared/text/use-age.ts';
+import { useFormats } from '../../shared/text/use-formats.ts';
 import { CopyDialog } from './copy-dialog.tsx';
 
 export type ListedFile = Omit<ServerFile, 'kind'> & { readonly kind: ServerFile['kind'] | 'missing' };

@@ -6,11 +6,11 @@ import { desktopBridge } from '#renderer/bridge/desktop.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { CodeBlock } from '#renderer/ui/code-block.tsx';
-import { useQuery } from '../../commands/use-query.ts';
-import { useOperations } from '../../context/operations-context.tsx';
-import { useOpenTerminal } from '../../terminal/use-open-terminal.ts';
-import { CodeText } from '../../text/code-text.tsx';
-import { FailureText } from '../../text/failure-text.tsx';
+import { useOpenTerminal } from '../../frame/terminal/use-open-terminal.ts';
+import { useQuery } from '../../shared/commands/use-query.ts';
+import { useOperations } from '../../shared/context/operations-context.tsx';
+import { CodeText } from '../../shared/text/code-text.tsx';
+import { FailureText } from '../../shared/text/failure-text.tsx';
 
 export function ServerShell({
   member,

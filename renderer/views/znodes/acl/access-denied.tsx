@@ -3,7 +3,7 @@
 import type { Permission } from '#api/tree/acl.ts';
 import { grantedTo } from '#renderer/format/acl.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import { useQuery } from '../../commands/use-query.ts';
+import { useQuery } from '../../shared/commands/use-query.ts';
 import { permissionLabels } from './acl-editor.tsx';
 import { IdentityPanel } from './identity-panel.tsx';
 

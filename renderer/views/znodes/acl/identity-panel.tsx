@@ -4,10 +4,10 @@ import { useState } from 'react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { TextInput } from '#renderer/ui/field.tsx';
-import { useCan } from '../../capabilities/use-can.ts';
-import { CommandError } from '../../commands/command-error.tsx';
-import { useCommand } from '../../commands/use-command.ts';
-import { useQuery } from '../../commands/use-query.ts';
+import { useCan } from '../../shared/capabilities/use-can.ts';
+import { CommandError } from '../../shared/commands/command-error.tsx';
+import { useCommand } from '../../shared/commands/use-command.ts';
+import { useQuery } from '../../shared/commands/use-query.ts';
 
 export function IdentityPanel(props: {
   /** Called after a login or logout. */

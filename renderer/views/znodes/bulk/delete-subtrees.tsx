@@ -13,12 +13,12 @@ import { Checkbox } from '#renderer/ui/checkbox.tsx';
 import { ConfirmPhrase } from '#renderer/ui/confirm-phrase.tsx';
 import { type Fact, FactList } from '#renderer/ui/fact-list.tsx';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
-import { useCan } from '../../capabilities/use-can.ts';
-import { CommandResultView } from '../../commands/command-result-view.tsx';
-import { useCommand } from '../../commands/use-command.ts';
-import { useOperations } from '../../context/operations-context.tsx';
-import { TreeWarnings } from '../../text/tree-warnings.tsx';
-import { useFormats } from '../../text/use-formats.ts';
+import { useCan } from '../../shared/capabilities/use-can.ts';
+import { CommandResultView } from '../../shared/commands/command-result-view.tsx';
+import { useCommand } from '../../shared/commands/use-command.ts';
+import { useOperations } from '../../shared/context/operations-context.tsx';
+import { TreeWarnings } from '../../shared/text/tree-warnings.tsx';
+import { useFormats } from '../../shared/text/use-formats.ts';
 import { UnreadableList } from '../remote/unreadable-list.tsx';
 import { useUndoChoice } from './write-summary.tsx';
 

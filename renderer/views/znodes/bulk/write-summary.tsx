@@ -5,7 +5,7 @@ import { lossText, sourceText } from '#api/tree/write-preview.ts';
 import { bulkWriteMessages } from '#i18n/messages/bulk-write.en.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Checkbox } from '#renderer/ui/checkbox.tsx';
-import { ServerText } from '../../text/server-text.tsx';
+import { ServerText } from '../../shared/text/server-text.tsx';
 
 type Impact = { readonly impact: WriteImpact | undefined };
 

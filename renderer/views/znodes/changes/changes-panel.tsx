@@ -14,9 +14,9 @@ import { Banner } from '#renderer/ui/banner.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { type Column, DataTable } from '#renderer/ui/data-table.tsx';
 import { Message } from '#renderer/ui/message.tsx';
-import { useOperations } from '../../context/operations-context.tsx';
-import { FailureText } from '../../text/failure-text.tsx';
-import { useFormats } from '../../text/use-formats.ts';
+import { useOperations } from '../../shared/context/operations-context.tsx';
+import { FailureText } from '../../shared/text/failure-text.tsx';
+import { useFormats } from '../../shared/text/use-formats.ts';
 import { ContentDiff } from '../value/content-diff.tsx';
 
 const emptyContent = { kind: 'text', text: '', lineEnd: 'lf' } as const;

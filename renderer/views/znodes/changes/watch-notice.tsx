@@ -4,7 +4,7 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { unseenChanges } from '#renderer/store/change-watch.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
-import { useOperations } from '../../context/operations-context.tsx';
+import { useOperations } from '../../shared/context/operations-context.tsx';
 
 export function WatchNotice() {
   const t = useTranslate();

@@ -10,7 +10,7 @@ import type { DecodedValue } from '#renderer/store/decoded-value.ts';
 import type { Draft } from '#renderer/store/draft.ts';
 import { baseContent } from '#renderer/store/znode-edit.ts';
 import { Button } from '#renderer/ui/button.tsx';
-import { useOperations } from '../../context/operations-context.tsx';
+import { useOperations } from '../../shared/context/operations-context.tsx';
 import { ContentDiff } from '../value/content-diff.tsx';
 import { MergeHunks } from './merge-hunks.tsx';
 

@@ -8,7 +8,7 @@ import type { Draft } from '#renderer/store/draft.ts';
 import { baseContent, changesEncoding, isChanged } from '#renderer/store/znode-edit.ts';
 import { Banner } from '#renderer/ui/banner.tsx';
 import { Button } from '#renderer/ui/button.tsx';
-import { useOperations } from '../../context/operations-context.tsx';
+import { useOperations } from '../../shared/context/operations-context.tsx';
 import { usePane } from '../panes/pane-context.tsx';
 import { ContentDiff } from '../value/content-diff.tsx';
 import { languageNames } from '../value/text-diagnostics.tsx';

@@ -10,11 +10,11 @@ import type { DecodedValue } from '#renderer/store/decoded-value.ts';
 import { Button } from '#renderer/ui/button.tsx';
 import { type Column, DataTable } from '#renderer/ui/data-table.tsx';
 import { Message } from '#renderer/ui/message.tsx';
-import { useFailures } from '../../commands/use-failures.ts';
-import { useQuery } from '../../commands/use-query.ts';
-import { FailureText } from '../../text/failure-text.tsx';
-import { useAge } from '../../text/use-age.ts';
-import { useFormats } from '../../text/use-formats.ts';
+import { useFailures } from '../../shared/commands/use-failures.ts';
+import { useQuery } from '../../shared/commands/use-query.ts';
+import { FailureText } from '../../shared/text/failure-text.tsx';
+import { useAge } from '../../shared/text/use-age.ts';
+import { useFormats } from '../../shared/text/use-formats.ts';
 import { SessionLink } from '../stat/session-link.tsx';
 import { VersionDiff } from './version-diff.tsx';
 

@@ -16,9 +16,9 @@ import { baseContent } from '#renderer/store/znode-edit.ts';
 import { Button } from '#renderer/ui/button.tsx';
 import { Select } from '#renderer/ui/field.tsx';
 import { Message } from '#renderer/ui/message.tsx';
-import { useQuery } from '../../commands/use-query.ts';
-import { useOperations } from '../../context/operations-context.tsx';
-import { FailureText } from '../../text/failure-text.tsx';
+import { useQuery } from '../../shared/commands/use-query.ts';
+import { useOperations } from '../../shared/context/operations-context.tsx';
+import { FailureText } from '../../shared/text/failure-text.tsx';
 import { ContentDiff } from '../value/content-diff.tsx';
 
 const reading = { kind: 'reading' } as const;

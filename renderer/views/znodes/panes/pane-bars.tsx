@@ -9,7 +9,7 @@ import { pathOf } from '#renderer/store/selection.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { IconButton } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
-import { useOperations } from '../../context/operations-context.tsx';
+import { useOperations } from '../../shared/context/operations-context.tsx';
 import { usePanes } from './use-panes.ts';
 
 export function PaneBars({ visiblePanes }: { readonly visiblePanes: readonly number[] }) {

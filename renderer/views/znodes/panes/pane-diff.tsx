@@ -12,7 +12,7 @@ import { baseContent } from '#renderer/store/znode-edit.ts';
 import { Button } from '#renderer/ui/button.tsx';
 import { Select } from '#renderer/ui/field.tsx';
 import { Message } from '#renderer/ui/message.tsx';
-import { useOperations } from '../../context/operations-context.tsx';
+import { useOperations } from '../../shared/context/operations-context.tsx';
 import { ContentDiff } from '../value/content-diff.tsx';
 import { useDecodedValue } from '../value/use-decoded-value.ts';
 

@@ -1,7 +1,7 @@
 /** Opens, closes and swaps panes. Panes are stored in the URL, so each change adds a history entry. */
 import { pathOf, sidePanePaths, withSidePane } from '#renderer/store/selection.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useOperations } from '../../context/operations-context.tsx';
+import { useOperations } from '../../shared/context/operations-context.tsx';
 
 export interface PaneActions {
   /** Opens a new pane, or activates the side pane that already shows the path. */

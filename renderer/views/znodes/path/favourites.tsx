@@ -11,7 +11,7 @@ import { Button, IconButton } from '#renderer/ui/button.tsx';
 import { Field, TextInput } from '#renderer/ui/field.tsx';
 import { Menu, MenuHeading, MenuItem } from '#renderer/ui/menu.tsx';
 import { Popover } from '#renderer/ui/popover.tsx';
-import { useOperations } from '../../context/operations-context.tsx';
+import { useOperations } from '../../shared/context/operations-context.tsx';
 
 export function FavouritesMenu() {
   const t = useTranslate();

@@ -9,8 +9,8 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { TextInput } from '#renderer/ui/field.tsx';
-import { useOperations } from '../../context/operations-context.tsx';
-import { useFormats } from '../../text/use-formats.ts';
+import { useOperations } from '../../shared/context/operations-context.tsx';
+import { useFormats } from '../../shared/text/use-formats.ts';
 
 const completionDebounceMs = 60;
 

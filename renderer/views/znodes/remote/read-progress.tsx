@@ -5,9 +5,9 @@ import { requestRate } from '#base/limits.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Select } from '#renderer/ui/field.tsx';
 import { ProgressBar } from '#renderer/ui/progress-bar.tsx';
-import { CommandError } from '../../commands/command-error.tsx';
-import { useCommand } from '../../commands/use-command.ts';
-import { useFormats } from '../../text/use-formats.ts';
+import { CommandError } from '../../shared/commands/command-error.tsx';
+import { useCommand } from '../../shared/commands/use-command.ts';
+import { useFormats } from '../../shared/text/use-formats.ts';
 
 const rates = [500, 2_000, 10_000, requestRate.default];
 

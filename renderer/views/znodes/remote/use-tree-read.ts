@@ -5,7 +5,7 @@ import type { TreeReadRequest } from '#api/tree/tree-remote-commands.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { bridgeMessages } from '#i18n/messages/bridge.en.ts';
 import type { Failure } from '#renderer/store/failure.ts';
-import { useOperations } from '../../context/operations-context.tsx';
+import { useOperations } from '../../shared/context/operations-context.tsx';
 
 const pollIntervalMs = 200;
 

@@ -6,9 +6,9 @@ import { normalizeZnodePath } from '#renderer/format/znode-path.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Checkbox } from '#renderer/ui/checkbox.tsx';
 import { Field, Select, TextInput } from '#renderer/ui/field.tsx';
-import { useCan } from '../../capabilities/use-can.ts';
-import { useQuery } from '../../commands/use-query.ts';
-import { useFormats } from '../../text/use-formats.ts';
+import { useCan } from '../../shared/capabilities/use-can.ts';
+import { useQuery } from '../../shared/commands/use-query.ts';
+import { useFormats } from '../../shared/text/use-formats.ts';
 import { useIsRemote } from '../remote/use-is-remote.ts';
 import { EncodingSelect } from '../value/value-encoding.tsx';
 

@@ -18,11 +18,11 @@ import { classNames } from '#renderer/ui/class-names.ts';
 import { Message } from '#renderer/ui/message.tsx';
 import { useRowCursor } from '#renderer/ui/use-row-cursor.ts';
 import { useRowHeight } from '#renderer/ui/use-row-height.ts';
-import { useCan } from '../../capabilities/use-can.ts';
-import { useOperations } from '../../context/operations-context.tsx';
-import { FailureText } from '../../text/failure-text.tsx';
-import { TreeWarnings } from '../../text/tree-warnings.tsx';
-import { useFormats } from '../../text/use-formats.ts';
+import { useCan } from '../../shared/capabilities/use-can.ts';
+import { useOperations } from '../../shared/context/operations-context.tsx';
+import { FailureText } from '../../shared/text/failure-text.tsx';
+import { TreeWarnings } from '../../shared/text/tree-warnings.tsx';
+import { useFormats } from '../../shared/text/use-formats.ts';
 import { usePanes } from '../panes/use-panes.ts';
 import { UnreadableList } from '../remote/unreadable-list.tsx';
 

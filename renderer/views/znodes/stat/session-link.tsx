@@ -1,7 +1,7 @@
 /** Session ID, linked to the Sessions screen when that is available. */
 import { hexId } from '#base/ids.ts';
 import { routeHash } from '#renderer/store/route.ts';
-import { useCan } from '../../capabilities/use-can.ts';
+import { useCan } from '../../shared/capabilities/use-can.ts';
 
 export function SessionLink({ session }: { readonly session: string }) {
   const hasSessionsScreen = useCan('sessions');

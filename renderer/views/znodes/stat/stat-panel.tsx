@@ -7,11 +7,11 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 import { selectNow } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useCan } from '../../capabilities/use-can.ts';
-import { useCommand } from '../../commands/use-command.ts';
-import { useOperations } from '../../context/operations-context.tsx';
-import { useAge } from '../../text/use-age.ts';
-import { useFormats } from '../../text/use-formats.ts';
+import { useCan } from '../../shared/capabilities/use-can.ts';
+import { useCommand } from '../../shared/commands/use-command.ts';
+import { useOperations } from '../../shared/context/operations-context.tsx';
+import { useAge } from '../../shared/text/use-age.ts';
+import { useFormats } from '../../shared/text/use-formats.ts';
 import { SessionLink } from './session-link.tsx';
 
 export function StatPanel(props: {

@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import type { ZnodeLifetime } from '#api/tree/tree-listing.ts';
 import type { ZnodeValue } from '#api/tree/znode.ts';
-import { useQuery } from '../../commands/use-query.ts';
+import { useQuery } from '../../shared/commands/use-query.ts';
 
 /** Returns null until loaded. */
 export function useZnodeType({ path, stat }: ZnodeValue): ZnodeLifetime | null {

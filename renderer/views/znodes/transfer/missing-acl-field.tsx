@@ -2,7 +2,7 @@
 import type { NewAclRule, RestorePlan } from '#api/recovery/backups.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Checkbox } from '#renderer/ui/checkbox.tsx';
-import type { CommandState } from '../../commands/use-command.ts';
+import type { CommandState } from '../../shared/commands/use-command.ts';
 
 export function NewAclField(props: {
   readonly state: CommandState<RestorePlan>;

@@ -9,9 +9,9 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { DataTable } from '#renderer/ui/data-table.tsx';
 import { DiffView } from '#renderer/ui/diff-view.tsx';
 import { Tag, type Tone } from '#renderer/ui/tag.tsx';
-import { useOperations } from '../../context/operations-context.tsx';
-import { DifferenceWarnings } from '../../text/tree-warnings.tsx';
-import { useFormats } from '../../text/use-formats.ts';
+import { useOperations } from '../../shared/context/operations-context.tsx';
+import { DifferenceWarnings } from '../../shared/text/tree-warnings.tsx';
+import { useFormats } from '../../shared/text/use-formats.ts';
 import { UnreadableList } from '../remote/unreadable-list.tsx';
 
 type PlannedChange = TreeDifference['listed'][number];

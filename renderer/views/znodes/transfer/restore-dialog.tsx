@@ -4,9 +4,9 @@ import type { BackupView } from '#api/recovery/backups.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Dialog } from '#renderer/ui/dialog.tsx';
 import { Field, Select } from '#renderer/ui/field.tsx';
-import { useQuery } from '../../commands/use-query.ts';
-import { FailureText } from '../../text/failure-text.tsx';
-import { useFormats } from '../../text/use-formats.ts';
+import { useQuery } from '../../shared/commands/use-query.ts';
+import { FailureText } from '../../shared/text/failure-text.tsx';
+import { useFormats } from '../../shared/text/use-formats.ts';
 import { useIsRemote } from '../remote/use-is-remote.ts';
 import { ImportPreview, type NamedFile, UploadField } from './import-dialog.tsx';
 

@@ -13,12 +13,12 @@ import { Button } from '#renderer/ui/button.tsx';
 import { Checkbox } from '#renderer/ui/checkbox.tsx';
 import { Dialog, DialogButtons } from '#renderer/ui/dialog.tsx';
 import { Field, Select, TextInput } from '#renderer/ui/field.tsx';
-import { CommandError } from '../../commands/command-error.tsx';
-import { CommandResultView } from '../../commands/command-result-view.tsx';
-import { useCommand } from '../../commands/use-command.ts';
-import { useOperations } from '../../context/operations-context.tsx';
-import { ServerText } from '../../text/server-text.tsx';
-import { useFormats } from '../../text/use-formats.ts';
+import { CommandError } from '../../shared/commands/command-error.tsx';
+import { CommandResultView } from '../../shared/commands/command-result-view.tsx';
+import { useCommand } from '../../shared/commands/use-command.ts';
+import { useOperations } from '../../shared/context/operations-context.tsx';
+import { ServerText } from '../../shared/text/server-text.tsx';
+import { useFormats } from '../../shared/text/use-formats.ts';
 import { PlanForm } from './plan-form.tsx';
 
 /** Older writes are found with the filter. */

@@ -3,7 +3,7 @@ import { useCallback } from 'react';
 import type { RestorePlan } from '#api/recovery/backups.ts';
 import { absolutePath, isWithin, relativePath } from '#base/path.ts';
 import { decodeBytes, strictUtf8 } from '#renderer/format/bytes.ts';
-import { useOperations } from '../../context/operations-context.tsx';
+import { useOperations } from '../../shared/context/operations-context.tsx';
 
 /** The function resolves to null if the value is missing or is not text. */
 export function useFileValue(

@@ -1,5 +1,5 @@
 /** Whether this console can put a part of a backup back. One that shows copies of files cannot. */
-import { useCan } from '../../capabilities/use-can.ts';
+import { useCan } from '../../shared/capabilities/use-can.ts';
 import { useIsRemote } from '../remote/use-is-remote.ts';
 
 export function useHasBackups(): boolean {

@@ -4,7 +4,7 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { panesMax } from '#renderer/store/route.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button, IconButton } from '#renderer/ui/button.tsx';
-import { useOperations } from '../../context/operations-context.tsx';
+import { useOperations } from '../../shared/context/operations-context.tsx';
 import { useTreeTasks } from '../bulk/tree-tasks.tsx';
 import { usePanes } from '../panes/use-panes.ts';
 

@@ -3,7 +3,7 @@ import { escapeControls } from '#base/command-text.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { filterText, type TreeState } from '#renderer/store/tree.ts';
 import { type Directory, loadedChildren } from '#renderer/store/tree-pages.ts';
-import { useFormats } from '../../text/use-formats.ts';
+import { useFormats } from '../../shared/text/use-formats.ts';
 
 export function TreeFooter({ tree }: { readonly tree: TreeState }) {
   const t = useTranslate();

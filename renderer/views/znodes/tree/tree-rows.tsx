@@ -14,7 +14,7 @@ import type { TreeState } from '#renderer/store/tree.ts';
 import { rowAt, type TreeLayout, type TreeRow } from '#renderer/store/tree-layout.ts';
 import { needsPage, pageSize } from '#renderer/store/tree-pages.ts';
 import type { TreeItem } from '#renderer/ui/tree-item.ts';
-import { useFormats } from '../../text/use-formats.ts';
+import { useFormats } from '../../shared/text/use-formats.ts';
 
 export interface PageRef {
   readonly path: string;

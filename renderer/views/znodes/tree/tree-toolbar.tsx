@@ -10,7 +10,7 @@ import { useSelect } from '#renderer/store/store-context.tsx';
 import { IconButton } from '#renderer/ui/button.tsx';
 import { TextInput } from '#renderer/ui/field.tsx';
 import { Menu, MenuChoice, MenuHeading, MenuItem, MenuSeparator } from '#renderer/ui/menu.tsx';
-import { useOperations } from '../../context/operations-context.tsx';
+import { useOperations } from '../../shared/context/operations-context.tsx';
 
 const filterDebounceMs = 150;
 

@@ -24,7 +24,7 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { setFavourite } from '#renderer/store/places.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { MenuAt, MenuItem, MenuSeparator } from '#renderer/ui/menu.tsx';
-import { useOperations } from '../../context/operations-context.tsx';
+import { useOperations } from '../../shared/context/operations-context.tsx';
 import { useTreeTasks } from '../bulk/tree-tasks.tsx';
 import { usePanes } from '../panes/use-panes.ts';
 import { useIsRemote } from '../remote/use-is-remote.ts';

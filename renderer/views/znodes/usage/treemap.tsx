@@ -8,7 +8,7 @@ import { isWithin, parentPath } from '#base/path.ts';
 import { baseName } from '#renderer/format/znode-path.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
-import { useFormats } from '../../text/use-formats.ts';
+import { useFormats } from '../../shared/text/use-formats.ts';
 import { layOutTreemap, type Rectangle } from './treemap-layout.ts';
 
 /** The layout has the usual proportions of the element, and is scaled to its actual size. */

@@ -15,16 +15,16 @@ import { Banner } from '#renderer/ui/banner.tsx';
 import { type Column, DataTable } from '#renderer/ui/data-table.tsx';
 import { Hint } from '#renderer/ui/hint.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
-import { useLastKnown } from '../../commands/use-last-known.ts';
-import { useQuery } from '../../commands/use-query.ts';
-import { useOperations } from '../../context/operations-context.tsx';
 import { useClientFault } from '../../faults/use-client-fault.tsx';
-import { SessionLabel, useSessionsById } from '../../sessions/session-label.tsx';
-import { FailureText } from '../../text/failure-text.tsx';
-import { useAge } from '../../text/use-age.ts';
-import { useFormats } from '../../text/use-formats.ts';
+import { useLastKnown } from '../../shared/commands/use-last-known.ts';
+import { useQuery } from '../../shared/commands/use-query.ts';
+import { useOperations } from '../../shared/context/operations-context.tsx';
+import { FailureText } from '../../shared/text/failure-text.tsx';
+import { useAge } from '../../shared/text/use-age.ts';
+import { useFormats } from '../../shared/text/use-formats.ts';
 import { usePane } from '../panes/pane-context.tsx';
 import { usePanes } from '../panes/use-panes.ts';
+import { SessionLabel, useSessionsById } from '../sessions/session-label.tsx';
 
 /** The loaded range starts and ends at a multiple of this. */
 const stepRows = 20;

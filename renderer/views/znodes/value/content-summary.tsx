@@ -3,7 +3,7 @@ import type { Compression } from '#base/magic-bytes.ts';
 import { encodingNames } from '#base/text-encodings.ts';
 import type { Content } from '#renderer/format/value-content.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import { useFormats } from '../../text/use-formats.ts';
+import { useFormats } from '../../shared/text/use-formats.ts';
 
 export function ContentSummary(props: {
   readonly content: Content;

@@ -9,7 +9,7 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { DecodedValue } from '#renderer/store/decoded-value.ts';
 import { IconButton } from '#renderer/ui/button.tsx';
 import { Menu, MenuHeading, MenuItem, MenuSeparator } from '#renderer/ui/menu.tsx';
-import { useOperations } from '../../context/operations-context.tsx';
+import { useOperations } from '../../shared/context/operations-context.tsx';
 
 export function CopyMenu(props: { readonly opened: DecodedValue; readonly content: Content }) {
   const t = useTranslate();

@@ -2,7 +2,7 @@
 import type { ZnodeValue } from '#api/tree/znode.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Message } from '#renderer/ui/message.tsx';
-import { ApplicationSummary } from '../../applications/application-summary.tsx';
+import { ApplicationSummary } from '../../shared/applications/application-summary.tsx';
 import { ChildrenTable } from './child-table.tsx';
 import { useDecodedValue } from './use-decoded-value.ts';
 import { ValueViewer } from './value-viewer.tsx';

@@ -5,7 +5,7 @@ import { checkedCharactersMax, type SyntaxProblem, syntaxProblem } from '#render
 import type { ValueLanguage } from '#renderer/format/value-language.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { EditorPosition } from '#renderer/ui/code-editor.tsx';
-import { ServerText } from '../../text/server-text.tsx';
+import { ServerText } from '../../shared/text/server-text.tsx';
 
 export const languageNames = { json: 'JSON', yaml: 'YAML', xml: 'XML', text: '' } as const;
 
