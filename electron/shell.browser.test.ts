@@ -83,7 +83,9 @@ it('runs an experiment by keyboard', async () => {
   const press = (name: RegExp) =>
     muster.page.getByRole('button', { name, disabled: false }).first().press('Enter');
   await press(/^Kill the leader/);
-  await muster.page.getByRole('heading', { name: /^The leader \(member \d\) was killed/ }).waitFor();
+  await muster.page
+    .getByRole('heading', { name: /^Writes stopped for .* the leader \(member \d\)/ })
+    .waitFor();
   await muster.page.getByText(/^Member \d: .*Follower.*Leader · term \d/).waitFor();
   await press(/^Start member/);
   await press(/^Stop the traffic/);

@@ -65,9 +65,9 @@ export const service = [
     edits: [
       {
         file: 'cluster/engine/replica/requests/client-connection.ts',
-        original: "this.#phase = { kind: 'joining', session: decoded.value.sessionId };",
+        original: "this.#phase = { kind: 'joining', session: decoded.value.sessionId, submittedAtMs };",
         replacement:
-          "if (this.#host.store.session(decoded.value.sessionId) !== undefined) { const { timeoutMs, sessionId, password } = decoded.value; this.#open({ timeoutMs, sessionId, password, readOnly: false }); return; } this.#phase = { kind: 'joining', session: decoded.value.sessionId };",
+          "if (this.#host.store.session(decoded.value.sessionId) !== undefined) { const { timeoutMs, sessionId, password } = decoded.value; this.#open({ timeoutMs, sessionId, password, readOnly: false }, false, { submittedAtMs }); return; } this.#phase = { kind: 'joining', session: decoded.value.sessionId, submittedAtMs };",
       },
       {
         file: 'cluster/engine/store/apply-command.ts',

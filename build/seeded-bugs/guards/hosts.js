@@ -203,8 +203,8 @@ const rows = [
     'answer-in-journal',
     'the journal has no description of a container',
     'hosts/program-runner.ts',
-    'this.run(command, { input, read })',
-    'this.run(command, { input })',
+    'this.run(command, { input, read, secondsMax })',
+    'this.run(command, { input, secondsMax })',
     'hosts/hosts',
   ],
   [

@@ -170,7 +170,7 @@ describe('further cases', { tags: ['exhaustive'], timeout: 600_000 }, () => {
     expect((await diagnose('README.md')).stderr).toContain('README.md exists only in');
   });
 
-  it.skipIf(process.platform !== 'linux')('names the instance of each session', async () => {
+  it('names the instance of each session', { tags: ['linux'] }, async () => {
     const options = [
       '--instances',
       '2',

@@ -1,4 +1,7 @@
-/** Follows a local ensemble, groups what goes wrong into failures, and keeps the latest ones with their messages. */
+/**
+ * Follows a local ensemble, groups what goes wrong into failures, and keeps the latest ones with their messages.
+ * `shared/timeline/opening.ts` states the invariant that the evidence of this folder must keep.
+ */
 
 import type { CommandInput } from '#api/commands.ts';
 import { unassistedEnsemble } from '#api/drills/unassisted.ts';

@@ -19,7 +19,9 @@ async function openRunbook(name: string) {
   scripted.server.drill = sampleRun({ unassisted: true });
   render(scripted.open('#/overview'));
   await scripted.advance(0);
-  fireEvent.click(await screen.findByRole('button', { name }, { timeout: 30_000 }));
+  const menu = await screen.findByRole('button', { name: /^(?:Evidence|证据)$/ }, { timeout: 30_000 });
+  fireEvent.keyDown(menu, { key: 'Enter' });
+  fireEvent.click(screen.getByRole('menuitem', { name }));
   const panel = within(await screen.findByRole('complementary', { name }, { timeout: 30_000 }));
   await panel.findAllByRole('list', {}, { timeout: 30_000 });
   return panel;
