@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '#build/make.js';
 import { TestEnsembles } from '#control/supervisor/testing/test-ensemble.ts';
-import type { Snippet } from '#renderer/views/frame/terminal/clients/snippet.ts';
-import { snippetsFor } from '#renderer/views/frame/terminal/clients/snippets.ts';
+import type { Snippet } from '#renderer/views/frame/terminal/client-tools/snippet.ts';
+import { snippetsFor } from '#renderer/views/frame/terminal/client-tools/snippets.ts';
 
 const ensembles = new TestEnsembles({ memberModule: join(repositoryRoot, 'dist/node/member.js') });
 const succeeds = (command: string) => spawnSync('/bin/sh', ['-c', command]).status === 0;

@@ -4,7 +4,7 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { Hint } from '#renderer/ui/hint.tsx';
-import { EnvironmentTag } from '../clusters/connections/environment-tag.tsx';
+import { EnvironmentTag } from '../clusters-screen/connections/environment-tag.tsx';
 
 export function EnsembleBadge() {
   const t = useTranslate();

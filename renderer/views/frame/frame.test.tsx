@@ -3,8 +3,8 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { sampleSeconds } from '#api/testing/sample-seconds.ts';
 import { idleWorkload } from '#renderer/store/testing/samples.ts';
 import { ScriptedConsole } from '../testing/scripted-console.tsx';
-import '../clusters/connections/connections-dialog.tsx';
-import '../incidents/incidents-screen.tsx';
+import '../clusters-screen/connections/connections-dialog.tsx';
+import '../incidents-screen/incidents-screen.tsx';
 
 let scripted: ScriptedConsole;
 

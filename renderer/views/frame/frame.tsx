@@ -8,8 +8,8 @@ import type { AppState } from '#renderer/store/state.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { ErrorBoundary, SidePanelBoundary } from '#renderer/ui/error-boundary.tsx';
 import { Message } from '#renderer/ui/message.tsx';
-import { DrillDock } from '../drills/drill-dock.tsx';
-import { selectEndedRun } from '../drills/run-selectors.ts';
+import { DrillDock } from '../drills-screen/drill-dock.tsx';
+import { selectEndedRun } from '../drills-screen/run-selectors.ts';
 import { useCan } from '../shared/capabilities/use-can.ts';
 import { useOperations } from '../shared/context/operations-context.tsx';
 import { ConnectionBanner } from './connection-state.tsx';
@@ -29,25 +29,25 @@ const TerminalPanel = lazy(async () => ({
   default: (await import('./terminal/terminal-panel.tsx')).TerminalPanel,
 }));
 const RehearsalPanel = lazy(async () => ({
-  default: (await import('../incidents/rehearsal/rehearsal-panel.tsx')).RehearsalPanel,
+  default: (await import('../incidents-screen/rehearsal/rehearsal-panel.tsx')).RehearsalPanel,
 }));
 const AbsentScreen = lazy(async () => ({
-  default: (await import('../clusters/connections/unavailable-screen.tsx')).UnavailableScreen,
+  default: (await import('../clusters-screen/connections/unavailable-screen.tsx')).UnavailableScreen,
 }));
 const RemoteOverview = lazy(async () => ({
-  default: (await import('../overview/remote/remote-overview.tsx')).RemoteOverview,
+  default: (await import('../overview-screen/remote/remote-overview.tsx')).RemoteOverview,
 }));
 const HostLogsScreen = lazy(async () => ({
-  default: (await import('../logs/process-logs/host-logs-screen.tsx')).HostLogsScreen,
+  default: (await import('../logs-screen/process-logs/host-logs-screen.tsx')).HostLogsScreen,
 }));
 const CopiesScreen = lazy(async () => ({
-  default: (await import('../recovery/copies/copies-screen.tsx')).CopiesScreen,
+  default: (await import('../recovery-screen/copies/copies-screen.tsx')).CopiesScreen,
 }));
 const ReadOnlyServerBanner = lazy(async () => ({
-  default: (await import('../clusters/connections/remote-read-only-banner.tsx')).ReadOnlyServerBanner,
+  default: (await import('../clusters-screen/connections/remote-read-only-banner.tsx')).ReadOnlyServerBanner,
 }));
 const EndedDrillBanner = lazy(async () => ({
-  default: (await import('../drills/active-drill-banner.tsx')).EndedDrillBanner,
+  default: (await import('../drills-screen/active-drill-banner.tsx')).EndedDrillBanner,
 }));
 
 const selectIsRehearsal = ({ run }: AppState) => run.facts?.purpose === 'rehearsal';

@@ -9,10 +9,10 @@ const ShortcutsSheet = lazy(async () => ({
 }));
 const Tour = lazy(async () => ({ default: (await import('./tour.tsx')).Tour }));
 const ConfirmWrites = lazy(async () => ({
-  default: (await import('../clusters/connections/confirm-writes.tsx')).ConfirmWrites,
+  default: (await import('../clusters-screen/connections/confirm-writes.tsx')).ConfirmWrites,
 }));
 const ConnectionsDialog = lazy(async () => ({
-  default: (await import('../clusters/connections/connections-dialog.tsx')).ConnectionsDialog,
+  default: (await import('../clusters-screen/connections/connections-dialog.tsx')).ConnectionsDialog,
 }));
 
 export function LazyOverlays() {

@@ -11,7 +11,7 @@ import { FailureText } from '../shared/text/failure-text.tsx';
 import { TreeWarnings } from '../shared/text/tree-warnings.tsx';
 
 const WatchNotice = lazy(async () => ({
-  default: (await import('../znodes/changes/watch-notice.tsx')).WatchNotice,
+  default: (await import('../znodes-screen/changes/watch-notice.tsx')).WatchNotice,
 }));
 
 const icons = {

@@ -2,7 +2,7 @@
 import { useRef } from 'react';
 import { selectMembers } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { LazyChangeDialog, LazyConfirmOperation } from '../overview/lazy-dialogs.tsx';
+import { LazyChangeDialog, LazyConfirmOperation } from '../overview-screen/lazy-dialogs.tsx';
 import { useOperations } from '../shared/context/operations-context.tsx';
 
 export function PendingOperationDialog() {

@@ -9,7 +9,7 @@ import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button, IconButton } from '#renderer/ui/button.tsx';
 import { TextInput } from '#renderer/ui/field.tsx';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
-import { selectOwnRun } from '../drills/run-selectors.ts';
+import { selectOwnRun } from '../drills-screen/run-selectors.ts';
 import { useOperations } from '../shared/context/operations-context.tsx';
 import { Contents, SearchResults } from '../shared/runbook/page-list.tsx';
 import { PageView } from '../shared/runbook/page-view.tsx';

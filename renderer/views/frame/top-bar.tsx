@@ -21,7 +21,7 @@ import { classNames } from '#renderer/ui/class-names.ts';
 import { Hint } from '#renderer/ui/hint.tsx';
 import { KeyCaps } from '#renderer/ui/key-caps.tsx';
 import { Tooltip } from '#renderer/ui/tooltip.tsx';
-import { DrillClock } from '../drills/drill-clock.tsx';
+import { DrillClock } from '../drills-screen/drill-clock.tsx';
 import { useCan } from '../shared/capabilities/use-can.ts';
 import { useOperations } from '../shared/context/operations-context.tsx';
 import { TopBarStep } from '../shared/next-step/top-bar-step.tsx';
@@ -37,16 +37,16 @@ import { drillNameOfRun, useLocalInstances } from './use-local-instances.ts';
 
 // Loaded lazily because only remote connections use them.
 const RemoteHealthSummary = lazy(async () => ({
-  default: (await import('../clusters/connections/remote-health-summary.tsx')).RemoteHealthSummary,
+  default: (await import('../clusters-screen/connections/remote-health-summary.tsx')).RemoteHealthSummary,
 }));
 const ProtectionMenu = lazy(async () => ({
-  default: (await import('../clusters/connections/protection-menu.tsx')).ProtectionMenu,
+  default: (await import('../clusters-screen/connections/protection-menu.tsx')).ProtectionMenu,
 }));
 const ClusterAlerts = lazy(async () => ({
-  default: (await import('../clusters/cluster-alerts.tsx')).ClusterAlerts,
+  default: (await import('../clusters-screen/cluster-alerts.tsx')).ClusterAlerts,
 }));
 const CopiesStatus = lazy(async () => ({
-  default: (await import('../recovery/copies/copies-status.tsx')).CopiesStatus,
+  default: (await import('../recovery-screen/copies/copies-status.tsx')).CopiesStatus,
 }));
 
 export function TopBar() {

@@ -6,7 +6,7 @@ import { released } from '#base/released-names.ts';
 import { type DisplayText, isDisplayText, termText } from '#i18n/message.ts';
 import type { NumberFormats } from '#renderer/format/numbers.ts';
 import type { Translate } from '#renderer/i18n/translate.ts';
-import { triggerLabels } from '../../recovery/backups/trigger-labels.ts';
+import { triggerLabels } from '../../recovery-screen/backups/trigger-labels.ts';
 
 type Facts = EnsembleEvent['facts'];
 type Fact = NonNullable<Facts[string]>;

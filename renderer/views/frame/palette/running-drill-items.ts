@@ -4,8 +4,8 @@ import { Flag } from 'lucide-react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { useBlocked } from '#renderer/ui/blocked.tsx';
-import { isTimerRunning } from '../../drills/panel/is-timer-running.ts';
-import { diagnosisFormId, selectOwnRun } from '../../drills/run-selectors.ts';
+import { isTimerRunning } from '../../drills-screen/panel/is-timer-running.ts';
+import { diagnosisFormId, selectOwnRun } from '../../drills-screen/run-selectors.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
 import type { PaletteItem } from './palette-item.ts';
 

@@ -1,7 +1,7 @@
 /** Palette items for switching to other local or remote ensembles. */
 import { Boxes, Plus, Server } from 'lucide-react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import { useConnections } from '../../clusters/connections/use-connections.ts';
+import { useConnections } from '../../clusters-screen/connections/use-connections.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
 import { useInstanceTitle, useLocalInstances } from '../use-local-instances.ts';
 import type { PaletteItem } from './palette-item.ts';

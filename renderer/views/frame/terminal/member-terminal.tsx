@@ -11,7 +11,7 @@ import { useBlocked } from '#renderer/ui/blocked.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Message } from '#renderer/ui/message.tsx';
 import { type ConnectTerminal, TerminalView } from '#renderer/ui/terminal-view.tsx';
-import { ServerShell } from '../../recovery/servers/server-shell.tsx';
+import { ServerShell } from '../../recovery-screen/servers/server-shell.tsx';
 import { useUnavailableReason } from '../../shared/capabilities/use-capability.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
 import { FailureText } from '../../shared/text/failure-text.tsx';

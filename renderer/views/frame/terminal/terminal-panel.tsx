@@ -10,8 +10,8 @@ import { IconButton } from '#renderer/ui/button.tsx';
 import { ResizeHandle } from '#renderer/ui/resize-handle.tsx';
 import { Tabs } from '#renderer/ui/tabs.tsx';
 import { MemberTabLabel } from '../../shared/member-display/member-tab-label.tsx';
-import { ClientsPanel } from './clients/clients-panel.tsx';
-import { FourLetterWordsPanel } from './clients/four-letter-words-panel.tsx';
+import { ClientsPanel } from './client-tools/clients-panel.tsx';
+import { FourLetterWordsPanel } from './client-tools/four-letter-words-panel.tsx';
 import { useOpenTerminal } from './use-open-terminal.ts';
 import { ShellPanel } from './zkcli/shell-panel.tsx';
 

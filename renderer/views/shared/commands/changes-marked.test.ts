@@ -9,7 +9,7 @@ import { parseSync } from 'vite';
 import { describe, expect, it } from 'vitest';
 import { type CommandName, commands, isWriteCommand } from '#api/commands.ts';
 import type { Operations } from '#renderer/bridge/operations.ts';
-import type { useConfirmations } from '../../recovery/use-confirmations.ts';
+import type { useConfirmations } from '../../recovery-screen/use-confirmations.ts';
 import type { useCommand } from './use-command.ts';
 
 interface Node {

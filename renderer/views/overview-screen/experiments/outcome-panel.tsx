@@ -1,0 +1,132 @@
+/** The account of a failure, the answer to its experiment, and the next step of the repair. */
+
+import { useState } from 'react';
+import type { FailureAccount } from '#api/history/accounts.ts';
+import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
+import { experiments } from '#renderer/store/experiments.ts';
+import type { ExperimentRun } from '#renderer/store/frame.ts';
+import { useSelect } from '#renderer/store/store-context.tsx';
+import { Button } from '#renderer/ui/button.tsx';
+import { IncidentOffer, selectHasOutageToDiagnose } from '../../recovery-screen/incident-offer.tsx';
+import { AccountDetails } from '../../shared/account/account-details.tsx';
+import { AccountFrame, AccountLinks } from '../../shared/account/account-frame.tsx';
+import { AccountSummary } from '../../shared/account/account-summary.tsx';
+import { useFailures } from '../../shared/commands/use-failures.ts';
+import { useNextStep } from '../../shared/next-step/use-next-step.ts';
+import { FailureText } from '../../shared/text/failure-text.tsx';
+import type { FailureTimeline } from '../../shared/timeline/use-timeline.ts';
+import { CourseLink } from './course-link.tsx';
+import { Introduction } from './introduction.tsx';
+import { DismissButton, Neighbours, UndismissedLosses } from './other-failures.tsx';
+import { RepairSection } from './repair-section.tsx';
+import { StepThroughButton } from './step-through-button.tsx';
+import { TrafficStep } from './traffic-step.tsx';
+import { periodOf, type ShownFailure } from './use-shown-failure.ts';
+
+const noteStyle = 'w-full rounded-md bg-accent-soft px-2 py-0.5 text-xs leading-4';
+
+export function OutcomePanel(props: {
+  readonly account: ShownFailure;
+  readonly fitted: FailureTimeline;
+  /** The screen around it has the actions. */
+  readonly isReadOnly?: boolean;
+}) {
+  const { shown, experiment, onShow } = props.account;
+  const failures = useFailures();
+  const t = useTranslate();
+  const localize = useLocalize();
+  const step = useNextStep();
+  const hasOutage = useSelect(selectHasOutageToDiagnose);
+  const [detailed, setDetailed] = useState<number | null>(null);
+  const isDetailed = detailed === shown?.id;
+  const summary = shown?.account?.summary;
+  const emptyTitle = experiment
+    ? experiments[experiment.name].title
+    : step
+      ? 'outcome.unseen'
+      : 'outcome.empty';
+  const lesson = experiment !== null && <Lesson experiment={experiment} failure={shown} />;
+  const footer = (
+    <>
+      <AccountLinks>
+        {shown !== undefined && (
+          <>
+            <Button aria-expanded={isDetailed} onClick={() => setDetailed(isDetailed ? null : shown.id)}>
+              {t('account.details')}
+            </Button>
+            <StepThroughButton run={null} failures={failures} first={shown.id} />
+            {shown.account?.hasUndismissedLoss && <DismissButton failure={shown} />}
+            {hasOutage && <IncidentOffer isCompact />}
+          </>
+        )}
+        <CourseLink />
+        {step === null && <TrafficStep key={failures.at(-1)?.id} />}
+      </AccountLinks>
+      {step !== null && <RepairSection step={step} />}
+    </>
+  );
+  return (
+    <AccountFrame
+      headline={
+        shown === undefined
+          ? t(emptyTitle)
+          : localize((summary?.opening ?? summary)?.headline ?? shown.sentences[0] ?? '')
+      }
+      severity={summary?.opening?.severity}
+      aside={shown !== undefined && <Neighbours failures={failures} shown={shown} onShow={onShow} />}
+      isEmpty={shown === undefined}
+      footer={!props.isReadOnly && footer}
+    >
+      {shown !== undefined && summary !== undefined && (
+        <AccountSummary
+          summary={summary}
+          lanes={props.fitted.lanes}
+          period={periodOf(shown, failures)}
+          endedAtMs={shown.account?.endedAtMs ?? null}
+        >
+          {lesson}
+        </AccountSummary>
+      )}
+      <UndismissedLosses failures={failures.filter((other) => other !== shown).reverse()} onShow={onShow} />
+      {summary === undefined && lesson}
+      {shown !== undefined && isDetailed && <AccountDetails failure={shown} />}
+      {shown === undefined && experiment === null && step === null && <Introduction />}
+    </AccountFrame>
+  );
+}
+
+/** What to watch for, and then the answer to the experiment's question. */
+function Lesson({
+  experiment,
+  failure,
+}: {
+  readonly experiment: ExperimentRun;
+  readonly failure: FailureAccount | undefined;
+}) {
+  const t = useTranslate();
+  const localize = useLocalize();
+  const isRepaired = failure?.marks?.some(({ kind }) => kind === 'repair') || failure?.isOver;
+  if (failure?.answer === undefined) return isRepaired ? null : <WatchFor experiment={experiment} />;
+  return (
+    <p className={noteStyle}>
+      <span className="font-semibold">{t(experiments[experiment.name].question)}</span>{' '}
+      {localize(failure.answer)}
+    </p>
+  );
+}
+
+function WatchFor({ experiment: { name, stage } }: { readonly experiment: ExperimentRun }) {
+  const t = useTranslate();
+  if (stage.kind === 'failed' || stage.kind === 'cancelled')
+    return (
+      <div role="alert" className="text-bad">
+        {stage.kind === 'failed' ? <FailureText failure={stage.failure} /> : t('experiment.cancelled')}
+      </div>
+    );
+  return (
+    <p role="status" className={noteStyle}>
+      {stage.kind === 'starting' && <span className="block font-semibold">{t('experiment.starting')}</span>}
+      {t(experiments[name].watch)}
+    </p>
+  );
+}
