@@ -51,7 +51,6 @@ export const diagnosisReportMessages = defineMessages('diagnosisReport', {
   notes: 'Other messages',
   next: 'Next',
   optionalSteps: 'Detailed steps',
-  serverList: 'Servers {members}',
   suggestions: 'Suggestions from a search of the runbook, which may not apply:',
   evidence: 'Evidence',
   runbook: 'Runbook: `muster runbook {page}`',

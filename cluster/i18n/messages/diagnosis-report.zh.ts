@@ -52,7 +52,6 @@ export const diagnosisReport: Translation<typeof diagnosisReportMessages> &
   notes: '其他消息',
   next: '下一步',
   optionalSteps: '详细步骤',
-  serverList: '服务器 {members}',
   suggestions: '以下建议来自对运维手册的搜索，不一定适用：',
   evidence: '证据',
   runbook: '运维手册：`muster runbook {page}`',

@@ -92,10 +92,13 @@ export function causeFacts(
 ): readonly DisplayText[] {
   const { firstAt, lastAt, consequenceOf } = cause;
   const origin = causes.find((other) => other.cause === consequenceOf);
+  const names = members.map(
+    (member) =>
+      causes.find((it) => it.cause === cause.cause && it.member === member)?.server ??
+      messages.server({ member }),
+  );
   return [
-    ...(members.length > 1
-      ? [messages.serverList({ members: joinText(members, ', ') })]
-      : members.map((member) => messages.server({ member }))),
+    ...(names.length === 0 ? [] : [joinText(names, ', ')]),
     ...(firstAt === null ? [] : [periodText(firstAt, lastAt ?? firstAt)]),
     ...(origin === undefined ? [] : [messages.consequenceOf({ title: origin.title })]),
   ];
