@@ -47,7 +47,7 @@ it.skipIf(isZooKeeperMissing)(
     expect(await notifications()).toEqual([expect.stringMatching(/quorum|No server is reachable/i)]);
     await quit();
     ({ app, page, native } = await launchApp(home, '--members', '1'));
-    await resumeRepair(page, /server 2.*server 3/, /^Stop server 2/);
+    await resumeRepair(page, /\S+2, \S+3/, /^Stop \S+2/);
     await runPhases(page, ['Stop', 'Start', 'Bring back']);
     await untilVerified(page);
     expect(await servers.countOrders()).toBe(orderCount);

@@ -98,7 +98,7 @@ describe.skipIf(!hasChromium || isZooKeeperMissing)(
       await page.getByRole('button', { name: /Repair allowed/ }).waitFor();
       live = await live.restart(flags);
       page = await live.page(null, { viewport });
-      await resumeRepair(page, /server 1.*server 2.*server 3/, /^Stop all servers/);
+      await resumeRepair(page, /\S+1, \S+2, \S+3/, /^Stop all servers/);
       await page.reload();
       await runPhases(page, ['Start', 'Bring back']);
       await untilVerified(page);
