@@ -3,7 +3,7 @@ import { ok } from '#base/result.ts';
 import { temporaryFolder } from '#control/supervisor/testing/temporary-folder.ts';
 import type { Examination } from '../diagnosis/analysis/analyze.ts';
 import { olderDataLoss } from '../repair-plan/older-data.ts';
-import type { ReachedZxid } from '../repair-plan/situation.ts';
+import type { ReachedZxid } from '../repair-plan/reached-zxid.ts';
 import { type Sketch, sampleSituation, sketchMembers } from '../repair-plan/testing/sample-situation.ts';
 import { withCollectedZxids } from './collected-zxids.ts';
 

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { chooseRepair } from './choose-repair.ts';
 import { olderDataLoss, openOlderData } from './older-data.ts';
-import type { ReachedZxid, RepairSituation } from './situation.ts';
+import type { ReachedZxid } from './reached-zxid.ts';
+import type { RepairSituation } from './situation.ts';
 import { type Sketch, sampleFiles, sampleSituation, sketchMembers } from './testing/sample-situation.ts';
 import { verdictText, verificationFailures } from './verification.ts';
 

@@ -13,7 +13,8 @@ import type { Loss } from './actions.ts';
 import { confirmationId } from './losses.ts';
 import { memberName, memberNames } from './names.ts';
 import { formsQuorum, isServing, isUnknown } from './predicates.ts';
-import type { DataFiles, Member, ReachedZxid, RepairSituation } from './situation.ts';
+import type { ReachedZxid } from './reached-zxid.ts';
+import type { DataFiles, Member, RepairSituation } from './situation.ts';
 
 interface Sign extends ReachedZxid {
   readonly member: Member;

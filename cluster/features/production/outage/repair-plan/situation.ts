@@ -8,6 +8,7 @@ import type { PlanStep } from '#api/outage/repair-plan.ts';
 import type { Result } from '#base/result.ts';
 import type { Restriction } from '#features/shared/copies/restriction.ts';
 import type { DisplayText } from '#i18n/message.ts';
+import type { ReachedZxid } from './reached-zxid.ts';
 import type { Site } from './site.ts';
 
 /** The transactions of another copy that this one does not have. Those that may be uncommitted do not count. */
@@ -113,20 +114,6 @@ export interface Fault {
   /** The fault's advice changes `dataDir` or `dataLogDir`. */
   readonly changesFolders: boolean;
   readonly advice: readonly AdviceStep[];
-}
-
-/** A sign, other than its files and its memory, that a server or its ensemble has reached a zxid. */
-export interface ReachedZxid {
-  /** `client`: the server has refused a client that had seen the zxid. */
-  readonly kind: 'log' | 'client' | 'collection';
-  readonly zxid: number;
-  readonly atMs: number | null;
-  /** The text log, or the time of the collection. */
-  readonly source: string;
-  /** The folder that the entry names. */
-  readonly dataDir?: string | undefined;
-  /** The server has since taken the history of a leader. */
-  readonly isResynchronized: boolean;
 }
 
 export interface Member {

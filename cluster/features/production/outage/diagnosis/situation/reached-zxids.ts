@@ -1,5 +1,5 @@
 /** Finds the transactions that a server has reached according to its log, its clients and an earlier collection. */
-import type { ReachedZxid } from '../../repair-plan/situation.ts';
+import type { ReachedZxid } from '../../repair-plan/reached-zxid.ts';
 import type { Observation } from '../input/evidence.ts';
 import { rules } from '../rules/rules.ts';
 import type { Participant } from '../servers/ensemble.ts';
