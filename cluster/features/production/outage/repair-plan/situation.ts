@@ -52,6 +52,8 @@ export interface DataFiles {
   /** The zxid with which it votes, which can be the start of a later epoch. */
   readonly votedZxid: number;
   readonly hasLogs: boolean;
+  /** The consecutive transactions in its logs, in zxid order. */
+  readonly runs?: readonly Readonly<Record<'first' | 'last' | 'firstTimeMs' | 'lastTimeMs', number>>[];
   /** As a leader, a server with these logs could send a follower an incomplete list of transactions. */
   readonly hasFlawedLogs: boolean;
   /** The zxid from which the logs are complete, if gaps are their only defect. A snapshot from the leader leaves a gap. */

@@ -193,9 +193,13 @@ async function compare(
     const copy = copies[index] as Copy;
     const relation = view.histories.find(({ id }) => id === compared.history)?.relation;
     const isRecoverable = tree.gaps.length === 0 && (relation === 'main' || relation === 'altered');
-    const hasDigests = scan.runs.some((run) => run.lastDigest && run.copies.includes(copy));
+    const runs = scan.runs.filter((run) => run.copies.includes(copy));
+    const hasDigests = runs.some((run) => run.lastDigest);
     const expected = compared.isNewest && tree.gaps.length === 0 ? whole : null;
-    return [copy, { ...compared, isAltered: relation === 'altered', isRecoverable, hasDigests, expected }];
+    return [
+      copy,
+      { ...compared, isAltered: relation === 'altered', isRecoverable, hasDigests, expected, runs },
+    ];
   });
   // With earlier evidence, the verification compares the znodes of the old files, which that evidence also has.
   const hasEarlier = found.some(({ server }) => server === undefined);

@@ -35,6 +35,7 @@ export interface CopyVerdict extends ComparedCopy {
   readonly isRecoverable: boolean;
   /** Releases from 3.6 log a digest with each transaction. */
   readonly hasDigests: boolean;
+  readonly runs: NonNullable<ServerData['runs']>;
   /** The tree that all copies together give at its last transaction, if that is known. */
   readonly expected: { readonly znodes: number; read(): Promise<Replay> } | null;
 }
@@ -89,6 +90,7 @@ export async function describeData(
     endId: endIdOf(lastZxid, compared?.lastTimeMs ?? 0),
     votedZxid: Number(onDisk?.start?.zxid ?? 0),
     hasLogs: copy.logs.length > 0,
+    runs: compared?.runs ?? [],
     snapshotZxid: snapshot?.zxid ?? null,
     ...(await treeFacts(copy, onDisk, predatesSnapshots ? compared : undefined)),
     isRecoverable: compared?.isRecoverable ?? false,
