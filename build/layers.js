@@ -145,7 +145,7 @@ export const layers = [
       // A repair logs in with the credentials of a saved connection.
       ...inGroup(connections, ['connection-store.ts', 'connection-target.ts']),
       // These files of the comparison of copies use no storage internals.
-      ...inGroup('features/shared/copies', ['recovered-files.ts', 'restriction.ts']),
+      ...inGroup('features/shared/copies', ['doubt.ts', 'recovered-files.ts', 'restriction.ts']),
     ],
     ['unbash', 'yaml', 'zod'],
   ),

@@ -175,9 +175,9 @@ export const bugs = [
     breaks: 'a repair does not apply uncommitted proposals',
     edits: [
       {
-        file: 'cluster/features/shared/copies/find-uncommitted.ts',
-        original: 'proposals.activeMs <= leaderTimeoutMs',
-        replacement: 'false',
+        file: 'cluster/features/shared/copies/commit-doubt.ts',
+        original: 'outlasts(proposals, leaderTimeoutMs(holders, scan, facts))',
+        replacement: 'true',
       },
     ],
     tests: ['cluster/features/production/outage/diagnosis/worker/differences.test.ts'],
@@ -187,12 +187,48 @@ export const bugs = [
     breaks: 'a quorum that lost its logs proves nothing about a transaction',
     edits: [
       {
-        file: 'cluster/features/shared/copies/find-uncommitted.ts',
-        original: 'if (doubtful.length === 0) return true;',
-        replacement: 'return true;',
+        file: 'cluster/features/shared/copies/commit-doubt.ts',
+        original: '(sign === null ? copy : [])',
+        replacement: 'copy',
       },
     ],
     tests: ['cluster/features/production/outage/diagnosis/worker/differences.test.ts'],
+  },
+  {
+    name: 'seen-zxid-ignored',
+    breaks: 'a transaction that a client has seen needs a decision',
+    edits: [
+      {
+        file: 'cluster/features/shared/copies/commit-doubt.ts',
+        original: 'zxid >= from &&',
+        replacement: 'false &&',
+      },
+    ],
+    tests: ['cluster/features/production/outage/diagnosis/worker/protocol-facts.test.ts'],
+  },
+  {
+    name: 'long-series-ignored',
+    breaks: 'writes that outlast syncLimit need a decision',
+    edits: [
+      {
+        file: 'cluster/features/shared/copies/commit-doubt.ts',
+        original: 'timeMs - firstMs > (',
+        replacement: '-1 > (',
+      },
+    ],
+    tests: ['cluster/features/production/outage/diagnosis/worker/protocol-facts.test.ts'],
+  },
+  {
+    name: 'doubt-forgotten',
+    breaks: 'a doubt lasts until a person has decided',
+    edits: [
+      {
+        file: 'cluster/features/shared/copies/commit-doubt.ts',
+        original: 'facts.doubted.includes(id)',
+        replacement: 'false',
+      },
+    ],
+    tests: ['cluster/features/production/outage/incident/saved-doubts.test.ts'],
   },
   {
     name: 'foreign-input-used',

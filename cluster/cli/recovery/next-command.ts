@@ -24,6 +24,7 @@ export interface KeptOptions extends FormatOptions, ConnectionOptions {
 
 function headingOf({ outcome, confirm, choices = [], next, without }: RecoveryEnd): string {
   if (choices.length > 0 || next?.survivor !== undefined) return 'To take the recommended choice, run:';
+  if (next?.isForeign) return 'To leave it out, run:';
   if (next?.without !== undefined) return 'Only if those servers are lost for good, run:';
   if (next?.avoidsLoss) return 'After you have done that, run:';
   if (without !== undefined) return 'The others keep a quorum. To restart only them, run:';

@@ -40,9 +40,11 @@ export const leftoverMessages = defineMessages('leftover', {
     one: '{path} on {server} has one write that no server has, so the repair includes it.',
     other: '{path} on {server} has {count} writes that no server has, so the repair includes it.',
   },
-  abandoned: {
-    one: '{path} on {server} has one write that the servers have continued without. To restore it, add `--verify {copy}`.',
+  proposals:
+    '{path} on {server} has proposals that the servers lack. Nothing shows that they were committed.',
+  continuedWithout: {
+    one: '{path} on {server} has one write that the servers have continued without. Muster compares it once they all serve.',
     other:
-      '{path} on {server} has {count} writes that the servers have continued without. To restore them, add `--verify {copy}`.',
+      '{path} on {server} has {count} writes that the servers have continued without. Muster compares them once the servers all serve.',
   },
 });

@@ -34,6 +34,7 @@ export const leftover: Translation<typeof leftoverMessages> = {
   foreign: '{server} 上的 {path} 不是此集群的数据，因此被忽略。',
   witness: '{server} 上的 {path} 表明某台服务器的最后几次写入已提交，因此修复会将其包含在内。',
   needed: '{server} 上的 {path} 有 {count} 次任何服务器都没有的写入，因此修复会将其包含在内。',
-  abandoned:
-    '{server} 上的 {path} 有 {count} 次写入，各服务器已在没有它们的情况下继续运行。如要恢复，请加上 `--verify {copy}`。',
+  proposals: '{server} 上的 {path} 含有各服务器没有的提议。没有证据表明它们已提交。',
+  continuedWithout:
+    '{server} 上的 {path} 有 {count} 个写入，各服务器已在没有它们的情况下继续运行。所有服务器都提供服务后，Muster 会进行比较。',
 };

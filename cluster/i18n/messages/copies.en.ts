@@ -51,7 +51,9 @@ export const copiesMessages = defineMessages('copies', {
   unreadableTail:
     'The files do not show whether its own transactions were committed, because some of them are missing or unreadable. A majority lacks them, but may have started from older files.',
   longTail:
-    'The files do not show whether its own transactions were committed. A majority lacks them, but their leader kept proposing for longer than the usual `initLimit` and `syncLimit` allow without a quorum. That majority may have started from older files.',
+    'The files do not show whether its own transactions were committed. A majority lacks them, but their leader kept proposing for longer than `syncLimit` allows without a quorum. That majority may have started from older files.',
+  idleEpoch:
+    'Its servers have entered a later epoch without the last transactions of the other history, and have logged nothing since.',
   purgedLogs:
     'Its last transactions may be uncommitted proposals. The logs that would show where the histories part have been purged.',
   uncommitted:

@@ -4,6 +4,35 @@ import { defineMessages } from '../message.ts';
 export const dataRepairMessages = defineMessages('dataRepair', {
   electedWithout:
     'The quorum of {source} was elected without the last transactions of {servers}, and keeps serving. No client has seen them succeed, unless a voter has lost data in a way that its files do not show, as after the restore of a disk image.',
+  startWithout:
+    'The quorum is formed around {source}, which has the history of the last leader. The others then join one at a time.',
+  proposalsLeftOut: {
+    one: 'One transaction of {servers} is left out ({zxids}). Nothing shows that it was committed. It is saved in {path}.',
+    other:
+      '{count} transactions of {servers} are left out ({zxids}). Nothing shows that they were committed. They are saved in {path}.',
+  },
+  leftOut: {
+    one: 'One transaction of {servers} is left out ({zxids}). It is saved in {path}.',
+    other: '{count} transactions of {servers} are left out ({zxids}). They are saved in {path}.',
+  },
+  partlyLeftOut: {
+    one: 'One transaction of {servers} is left out, apart from any change that was imported ({zxids}). It is saved in {path}.',
+    other:
+      '{count} transactions of {servers} are left out, apart from the changes that were imported ({zxids}). They are saved in {path}.',
+  },
+  earlierCopy: 'an earlier copy',
+  aVoter: 'a voter',
+  seen: 'A client has seen at least one of them, so it was committed.',
+  outlasted:
+    'Their leader kept proposing for longer than `syncLimit` allows without a quorum, so clients have probably seen them succeed.',
+  doubtedBefore: 'An earlier run has found signs that clients have seen them succeed.',
+  noMajority: 'The evidence has no majority of logs without them, so clients may have seen them succeed.',
+  unsynced:
+    'Clients may have seen them succeed, because with `forceSync=no`, {servers} can lose acknowledged writes in a power cut.',
+  restoredLog:
+    'Clients may have seen them succeed, because the log of {servers} has gone back to an earlier state.',
+  missingLog:
+    'Clients may have seen them succeed, because the log of {servers} from that time is cut, damaged or missing.',
   clientsStillRefused:
     'An earlier quorum had reached zxid {zxid}, and this one refuses a client that has seen a higher zxid than its own. You must restart the clients that were running then.',
   clientsStayRefused:

@@ -5,6 +5,21 @@ import type { dataRepairMessages } from './data-repair.en.ts';
 export const dataRepair: Translation<typeof dataRepairMessages> = {
   electedWithout:
     '{source}所在的一方达到法定人数完成选举时，不包含{servers}的最后几个事务，并继续提供服务。没有客户端见过这些事务成功，除非某个投票者丢失了数据而其文件无法体现，例如恢复了磁盘镜像。',
+  startWithout: '以拥有上一任领导者历史的{source}为核心形成法定人数，其余服务器随后逐台加入。',
+  proposalsLeftOut:
+    '{servers}的 {count} 个事务未被采用（{zxids}）。没有证据表明它们已提交。它们已保存在 {path}。',
+  leftOut: '{servers}的 {count} 个事务未被采用（{zxids}）。它们已保存在 {path}。',
+  partlyLeftOut: '除已导入的更改外，{servers}的 {count} 个事务未被采用（{zxids}）。它们已保存在 {path}。',
+  earlierCopy: '较早的副本',
+  aVoter: '某个投票者',
+  seen: '有客户端见过其中至少一个事务，因此它已提交。',
+  outlasted:
+    '其领导者持续提议的时间超过了 `syncLimit` 在没有法定人数时所允许的时长，因此客户端很可能已看到它们成功。',
+  doubtedBefore: '之前的一次运行发现了客户端已看到它们成功的迹象。',
+  noMajority: '证据中不含这些事务的日志不足多数，因此客户端可能已看到它们成功。',
+  unsynced: '客户端可能已看到它们成功，因为在 `forceSync=no` 下，{servers}可能在断电时丢失已确认的写入。',
+  restoredLog: '客户端可能已看到它们成功，因为{servers}的日志已回退到较早的状态。',
+  missingLog: '客户端可能已看到它们成功，因为{servers}当时的日志被截断、已损坏或已缺失。',
   clientsStillRefused:
     '集群上次达到法定人数时已到达 zxid {zxid}，而当前的集群会拒绝见过更高 zxid 的客户端。必须重启当时正在运行的客户端。',
   clientsStayRefused: '见过这些缺失事务的客户端在重启之前会一直被拒绝连接。',

@@ -44,8 +44,20 @@ export const planMessages = defineMessages('plan', {
     '{server} does not belong to an ensemble with {other}: both run standalone, without a server list, and each has its own data. Nothing was changed. Leave it out and name one server at a time.',
   foreignServer:
     '{server} does not belong to the ensemble of {other}: neither the server lists nor the transactions show it to be a member. Nothing was changed. Leave it out and try again.',
-  foreignData:
-    'The data of {server} belongs to another ensemble: it shares no transaction with that of {other}, and both were written at the same time. Nothing was changed. Check the name of the host and its volume. If the server should join, stop it and move `version-2` out of its data folders.',
+  foreignDisk:
+    'The data of {server} belongs to another ensemble: it shares no transaction with that of {other}. Nothing was changed. Check the name of the host and its volume.',
+  unrelatedDisk:
+    'The disk of {server} is foreign to this ensemble: it shares no transaction with that of {other}. It may be from another ensemble, or one side may have started empty. Nothing was changed.',
+  leaveDiskOut:
+    'Leave it out: add `--without {ids}`, and keep it stopped. To let it join later, move `version-2` out of its data folders.',
+  moveDiskAside:
+    'The other servers are too few for a quorum. To let it join them without that data, move `version-2` out of its data folders.',
+  stopForeignServer: 'First stop {servers}, because its data could win an election.',
+  acceptForeignDisk:
+    'Only if that data does belong to this ensemble, confirm that. Muster then shows what each side has, and asks again before it changes a znode.',
+  confirmDisk: 'For that, add `--confirm {id}`.',
+  noCommonHistory:
+    'The histories share no transaction. Either servers have started with an empty tree, or a disk is foreign to this ensemble. Leave a server with a foreign disk out with `--without ID`.',
   foreignBackup:
     'The backup {file} does not belong to this ensemble: it shares no transaction with the servers. Nothing was changed. Leave it out and try again. To replace their data with it, first stop them and move `version-2` out of their data folders.',
   foreignCopy:
@@ -71,12 +83,6 @@ export const planMessages = defineMessages('plan', {
   clientsRefused: 'Otherwise, clients that have seen them are refused until you restart those clients.',
   keepOtherHistory:
     'Keeping history {history} instead needs a stop of all servers. To see that plan, add `--survivor {history}`.',
-  proposalsSaved: {
-    one: 'One transaction that may never have been committed ({zxids}) is saved in {path}, and is not applied.',
-    other:
-      '{count} transactions that may never have been committed ({zxids}) are saved in {path}, and are not applied.',
-  },
-  writesSaved: 'The writes that you chose to continue without are saved in {path}.',
   isStalled: 'A test transaction through {server} was not committed, although the server reports its role.',
   commitNotInFiles:
     'Whether the ensemble commits, and which server list it gives to clients, was not tested, because files cannot show that.',
@@ -208,7 +214,7 @@ export const planMessages = defineMessages('plan', {
     'The files of {server} end at zxid {zxid}, and do not have the same transactions as those of the leader, which end at zxid {other}.',
   noSingleLeader: 'The servers do not have exactly one leader.',
   verified: 'Verified: one quorum holds everything in the earlier evidence.',
-  verifiedExcept: 'Verified: one quorum holds everything in the earlier evidence, except for the following.',
+  verifiedExcept: 'Verified: one quorum has the earlier data, except for the following.',
   causeRemains: 'The servers form one quorum with intact files, but a problem remains.',
   notVerified: 'Not verified.',
   givenUpRanges: 'These transactions were given up, apart from any znodes that were imported: {ranges}.',
@@ -217,6 +223,8 @@ export const planMessages = defineMessages('plan', {
   noSpareVoter: 'Until then, one more failure ends the quorum.',
   transactionsMissing: 'The quorum lacks writes that {file} has: {count}.',
   znodesMissing: 'Znodes of an earlier copy are missing or stale ({count}): {paths}.',
+  ephemeralsMissing:
+    'Ephemeral znodes of an earlier copy are missing, and only their clients can create them again ({count}): {paths}.',
   deletionsUndone: 'Znodes that had been deleted exist again ({count}): {paths}.',
   conflictsKept: 'Znodes that two histories changed lack the change of the other history ({count}): {paths}.',
   superseded:

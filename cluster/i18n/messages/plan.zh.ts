@@ -40,8 +40,19 @@ export const plan: Translation<typeof planMessages> = {
     '{server} 与 {other} 不属于同一集群：两者都以单机模式运行，没有服务器列表，且各有自己的数据。未做任何更改。请去掉它，每次只指定一台服务器。',
   foreignServer:
     '{server} 不属于 {other} 所在的集群：服务器列表和事务都不能表明它是成员。未做任何改动。请去掉它后重试。',
-  foreignData:
-    '{server} 的数据属于另一个集群：它与 {other} 的数据没有共同的事务，而且两者是在同一时期写入的。未做任何改动。请检查主机名及其卷。如果该服务器应当加入，请先停止它，并把 `version-2` 移出其数据目录。',
+  foreignDisk:
+    '{server} 的数据属于另一个集群：它与 {other} 的数据没有共同的事务。未做任何改动。请检查主机名及其卷。',
+  unrelatedDisk:
+    '{server} 的磁盘不属于本集群：它与 {other} 的数据没有共同的事务。它可能来自另一个集群，也可能是其中一方从空数据启动过。未做任何改动。',
+  leaveDiskOut:
+    '请将其排除：添加 `--without {ids}`，并保持其停止。以后若要让它加入，请把 `version-2` 移出其数据目录。',
+  moveDiskAside: '其余服务器不足以形成法定人数。若要让它不带这些数据加入，请把 `version-2` 移出其数据目录。',
+  stopForeignServer: '请先停止 {servers}，因为它的数据可能赢得选举。',
+  acceptForeignDisk:
+    '只有当这些数据确实属于本集群时才予以确认。之后 Muster 会显示双方各自的数据，并在更改任何 znode 之前再次询问。',
+  confirmDisk: '为此，请添加 `--confirm {id}`。',
+  noCommonHistory:
+    '这些历史没有共同的事务。可能是有服务器从空树启动过，也可能是某个磁盘不属于本集群。请用 `--without ID` 排除磁盘不属于本集群的服务器。',
   foreignBackup:
     '备份 {file} 不属于此集群：它与各服务器没有共同的事务。未做任何改动。请去掉它后重试。如要用它替换服务器的数据，请先停止服务器，并把 `version-2` 移出其数据目录。',
   foreignCopy:
@@ -64,8 +75,6 @@ export const plan: Translation<typeof planMessages> = {
   clientsRefused: '否则，见过这些写入的客户端在重启之前会一直被拒绝连接。',
   keepOtherHistory:
     '改为保留历史 {history} 需要停止所有服务器。要查看该计划，请加上 `--survivor {history}`。',
-  proposalsSaved: '{count} 个可能从未提交的事务（{zxids}）已保存在 {path}，不会被应用。',
-  writesSaved: '您选择不要的写入已保存在 {path}。',
   isStalled: '通过{server}发送的测试事务未被提交，尽管该服务器报告了自己的角色。',
   commitNotInFiles: '没有测试集群能否提交，也没有测试它提供给客户端的服务器列表，因为文件无法表明这些。',
   idsUnknown:
@@ -172,7 +181,7 @@ export const plan: Translation<typeof planMessages> = {
   differsFromLeader: '{server}的文件截至 zxid {zxid}，与领导者的文件（截至 zxid {other}）包含的事务不同。',
   noSingleLeader: '这些服务器的领导者不是恰好一个。',
   verified: '已验证：同一个法定人数持有之前证据中的全部内容。',
-  verifiedExcept: '已验证：除以下内容外，同一个法定人数持有之前证据中的全部内容。',
+  verifiedExcept: '已验证：除以下内容外，同一个法定人数持有之前的数据。',
   causeRemains: '各服务器同属一个集群并达到法定人数且文件完好，但仍存在问题。',
   notVerified: '未通过验证。',
   givenUpRanges: '已放弃以下事务（已导入的 znode 除外）：{ranges}。',
@@ -181,6 +190,7 @@ export const plan: Translation<typeof planMessages> = {
   noSpareVoter: '在此之前，再发生一次故障就会不足法定人数。',
   transactionsMissing: '达到法定人数的一方缺少 {file} 中的 {count} 次写入。',
   znodesMissing: '先前副本中的 znode 缺失或过期（{count} 个）：{paths}。',
+  ephemeralsMissing: '较早副本中的临时 znode 已缺失，只有它们的客户端才能重新创建（{count}）：{paths}。',
   deletionsUndone: '已删除的 znode 再次出现（{count} 个）：{paths}。',
   conflictsKept: '两段历史都修改过的 znode 缺少另一段历史的修改（{count} 个）：{paths}。',
   superseded: '客户端此后修改了另一段历史也曾修改的 znode（{count} 个）：{paths}。',

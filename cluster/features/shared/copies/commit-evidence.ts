@@ -1,16 +1,21 @@
 /** What the files prove about the transactions at the end of a history. A logged transaction need not be committed. */
 import type { IndexRange } from '#api/history/log.ts';
-import { clipRanges, countIndexes } from '#api/history/log-ranges.ts';
+import { clipRanges, countIndexes, epochOf } from '#api/history/log-ranges.ts';
 import type { Copy } from '#zookeeper-files/input/group-copies.ts';
 import { partsOf } from '#zookeeper-files/log/record-view.ts';
-import { isWrite } from './merge-logs.ts';
-import { readRuns } from './read-runs.ts';
+import { isWrite, type Run } from './merge-logs.ts';
+import { listTransactions, readRuns } from './read-runs.ts';
 import { copiesOf, type History, rangesOfRuns } from './trace-history.ts';
 
-/** Transactions of one leader, of which no file shows that they were committed. */
+/** Transactions of one leader that a later leader lacks, and of which no file shows that they were committed. */
 export interface Proposals extends IndexRange {
-  /** The time for which that leader kept proposing, without its longest pause. */
-  readonly activeMs: number;
+  /** Identifies the first of them, also among several ensembles. */
+  readonly id: string;
+  /** The transaction before them, which can be of an earlier epoch. */
+  readonly previous: number;
+  readonly runs: readonly Run[];
+  /** The time of the earliest known transaction of a later leader, or infinity. */
+  readonly successorMs: number;
 }
 
 /** For each kind of proof, the last transaction after `common` that it shows to be committed, or 0. */
@@ -57,19 +62,25 @@ function lastAnswered({ runs }: History, range: IndexRange): number {
   return last;
 }
 
-/** The transactions from `first` to the end. Null unless they are of one epoch and all readable. */
-export function proposalsFrom({ runs, known, head }: History, first: number): Proposals | null {
+/** The transactions from `first` to the end, which `later` lacks. Null unless they are of one epoch and all readable. */
+export function proposalsFrom(
+  { runs, known, head }: History,
+  first: number,
+  later: History,
+): Proposals | null {
   const [range, other] = clipRanges(known, { from: first, to: head.last });
   if (range === undefined || other !== undefined) return null;
   if (countIndexes(clipRanges(rangesOfRuns(runs), range)) < countIndexes([range])) return null;
-  let totalMs = 0;
-  let longestMs = 0;
-  let previousMs = Number.POSITIVE_INFINITY;
-  for (const { scanner } of readRuns(runs, range)) {
-    const pauseMs = Math.max(0, scanner.timeMs - previousMs);
-    totalMs += pauseMs;
-    longestMs = Math.max(longestMs, pauseMs);
-    previousMs = scanner.timeMs;
-  }
-  return { ...range, activeMs: totalMs - longestMs };
+  const [start] = listTransactions(runs, { from: range.from, to: range.from });
+  const stamps = [
+    ...later.runs.map((run) => ({ zxid: run.first, timeMs: run.firstTimeMs })),
+    ...later.snapshots.flatMap((snapshot) => snapshot.stamps),
+  ].filter(({ zxid }) => epochOf(zxid) > epochOf(range.to));
+  return {
+    ...range,
+    id: `${range.from}-${start?.timeMs}`,
+    previous: clipRanges(known, { from: 0, to: range.from - 1 }).at(-1)?.to ?? 0,
+    runs,
+    successorMs: stamps.reduce((min, { timeMs }) => Math.min(min, timeMs ?? min), Number.POSITIVE_INFINITY),
+  };
 }

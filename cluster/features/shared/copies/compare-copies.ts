@@ -55,7 +55,8 @@ export async function compareCopies(
   const main = chosen?.history ?? recommendedHistory(histories, scan);
   const target = findTarget(main, limit);
   const isReusable = main === histories[0] && limit === null && chosen?.copy === undefined;
-  const canOmit = only !== undefined && histories.length === 1 && chosen === null;
+  const canOmit =
+    only !== undefined && histories.slice(1).every(({ enteredBy }) => enteredBy) && chosen === null;
   const tree =
     (isReusable ? first : null) ??
     (canOmit ? await rebuildPart(scan, main, target, only) : null) ??

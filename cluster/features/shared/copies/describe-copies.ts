@@ -7,11 +7,12 @@ import { majorityOf } from '#base/majority.ts';
 import { copiesMessages as messages } from '#i18n/messages/copies.en.ts';
 import { type Copy, listUnread, readNumberIn } from '#zookeeper-files/input/group-copies.ts';
 import { epochDamage } from './epoch-damage.ts';
+import { lastPartOf } from './last-part.ts';
 import { allZxids, listTransactions } from './read-runs.ts';
 import { branchOf, type RelatedHistory } from './relate-histories.ts';
 import { type Base, coveredBy } from './replay-history.ts';
 import type { Scan } from './scan-copies.ts';
-import { historyLetter, lastPartOf } from './select-state.ts';
+import { historyLetter } from './select-state.ts';
 import { copiesOf, type History, rangesOfRuns } from './trace-history.ts';
 
 export interface ComparedScan {
@@ -31,7 +32,8 @@ export function describeHistories({ histories, main, scan }: ComparedScan): Comp
       .map((other) => branchOf(history, other))
       .sort((a, b) => a.common - b.common);
     const holders = new Set(
-      (branch?.parts ?? [...history.parts]).filter(({ last }) => last > 0).flatMap(copiesOf),
+      history.enteredBy ??
+        (branch?.parts ?? [...history.parts]).filter(({ last }) => last > 0).flatMap(copiesOf),
     );
     const relation = history.relation ?? main.relation;
     // The reason describes the history with the lower zxid, whichever of the two is selected.
@@ -58,7 +60,8 @@ export function describeCopy(
   { scan, histories, main }: ComparedScan,
   wrong: readonly Base[],
 ): ComparedCopy {
-  const ordered = [main, ...histories.filter((other) => other !== main)];
+  const first = histories.find(({ enteredBy }) => enteredBy?.includes(copy)) ?? main;
+  const ordered = [first, ...histories.filter((other) => other !== first)];
   const own = lastPartOf(copy, ordered);
   const history = own?.history ?? main;
   const { gaps, usable } = findUsable(copy, scan, history, { last: own?.part.last ?? 0, wrong });

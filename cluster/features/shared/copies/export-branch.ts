@@ -20,9 +20,9 @@ import { branchOf } from './relate-histories.ts';
 import { historyLetter } from './select-state.ts';
 import { type History, rangesOfRuns } from './trace-history.ts';
 
-/** An altered history has no changes of its own: it is the kept one with a corrupt record. */
+/** An altered history is the kept one with a corrupt record. Like an idle one, it has no changes of its own. */
 const othersOf = ({ histories, main }: Comparison) =>
-  histories.filter((other) => other !== main && other.relation?.kind !== 'altered');
+  histories.filter((other) => other !== main && other.relation?.kind !== 'altered' && !other.enteredBy);
 
 /** With several other histories, the name of each file gets the letter of its history. */
 export function exportName(comparison: Comparison, path: string, history: string): string {

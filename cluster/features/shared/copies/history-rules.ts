@@ -128,11 +128,11 @@ export type RelationFact =
   /** Every server with the branch loads a snapshot of the later history instead. */
   | 'isSuperseded'
   | 'isOnMajority'
-  /** A majority entered the next epoch without the branch, and without truncating a log. */
+  /** Its leader kept proposing for longer than it could have without a quorum. */
+  | 'outlastsLeader'
+  /** A majority entered the next epoch without the branch, and nothing suggests that it had lost a log. */
   | 'hasMajorityWithout'
-  | 'isReadable'
-  /** The history's leader kept proposing for longer than it could without a quorum, unless its limits were raised. */
-  | 'dependsOnLimits';
+  | 'isReadable';
 
 /** Whether a separate branch was committed. Each reason is the key of the message that explains it. */
 export const relationRules = [
@@ -143,8 +143,8 @@ export const relationRules = [
   // A stale leader also sends snapshots, so superseded writes may have been acknowledged.
   { when: { isSuperseded: true, hasWrites: false }, verdict: 'unknown', reason: 'superseded' },
   { when: { isOnMajority: true }, verdict: 'diverged', reason: 'onMajority' },
+  { when: { outlastsLeader: true }, verdict: 'unknown', reason: 'longTail' },
   { when: { hasMajorityWithout: false }, verdict: 'unknown', reason: 'noMajorityWithout' },
   { when: { isReadable: false }, verdict: 'unknown', reason: 'unreadableTail' },
-  { when: { dependsOnLimits: true }, verdict: 'unknown', reason: 'longTail' },
   { when: {}, verdict: 'uncommitted', reason: 'uncommitted' },
 ] as const satisfies readonly Rule<RelationFact, string>[];

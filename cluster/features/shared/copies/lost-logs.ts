@@ -3,22 +3,23 @@
  * voters still have. For example, servers 1 and 3 commit a write while 2 is down, and 1 then loses its disk. Servers 1
  * and 2 elect a leader without that write, and the files of 3 look like those of a leader that crashed too early.
  */
-import { readFileSync } from 'node:fs';
 import { epochOf } from '#api/history/log-ranges.ts';
-import { parseProperties } from '#base/properties.ts';
 import type { Copy } from '#zookeeper-files/input/group-copies.ts';
+import type { Proposals } from './commit-evidence.ts';
+import type { SignOfLoss } from './doubt.ts';
 import type { Scan } from './scan-copies.ts';
+import { factsAbout, type ProtocolFacts } from './server-facts.ts';
 
-/** The ids of the servers that run with `forceSync=no` according to other evidence than the `zoo.cfg` in their copy. */
-export type UnsyncedIds = readonly Copy['myid'][];
-
-/** Asks whether the server of `copy` may have lost what it had logged after `zxid`. */
+/** Asks whether the server of `copy` may have lost the proposals after it had logged them. */
 interface Question {
   readonly scan: Scan;
   readonly copy: Copy;
-  readonly zxid: number;
-  readonly unsyncedIds: UnsyncedIds;
+  readonly proposals: Proposals;
+  readonly facts: ProtocolFacts;
 }
+
+/** `zxid` directly precedes the first proposal. */
+type FileQuestion = Question & { readonly zxid: number };
 
 export const hasLeftEpoch = ({ currentEpoch }: Copy, zxid: number): boolean =>
   typeof currentEpoch === 'number' && currentEpoch > epochOf(zxid);
@@ -29,12 +30,12 @@ const snapshotsOf = ({ scan, copy }: Question) => scan.snapshots.filter((it) => 
 const hasLoggedUpTo = ({ scan, copy }: Question, zxid: number) =>
   scan.runs.some(({ first, copies }) => first <= zxid && copies.includes(copy));
 
-/** Whether the server has logged a later transaction of the same leader, so that it is not one of those that lack it. */
-export const hasLoggedAfter = ({ runs }: Scan, copy: Copy, zxid: number): boolean =>
-  runs.some(({ last, copies }) => last > zxid && epochOf(last) === epochOf(zxid) && copies.includes(copy));
+/** Whether the copy has one of the proposals in a log, even in one that its server no longer loads. */
+export const hasLogged = (copy: Copy, { runs, from }: Proposals): boolean =>
+  runs.some(({ last, copies }) => last >= from && copies.includes(copy));
 
 /** The server received its tree from the new leader, as it does on an empty disk, and has no log from the time before. */
-function hasJoinedEmpty(question: Question): boolean {
+function hasJoinedEmpty(question: FileQuestion): boolean {
   const { zxid } = question;
   const hasSnapshotOfThatMoment = snapshotsOf(question).some(
     ({ start, last }) => start <= zxid && zxid <= last,
@@ -43,7 +44,7 @@ function hasJoinedEmpty(question: Question): boolean {
 }
 
 /** The disk is empty or was filled later, so nothing shows what the server had during the election. */
-function hasNewDisk(question: Question): boolean {
+function hasNewDisk(question: FileQuestion): boolean {
   if (hasLoggedUpTo(question, question.zxid)) return false;
   const oldest = snapshotsOf(question).find(({ last }) => last > 0);
   // A purge keeps the log that was open when the oldest remaining snapshot began.
@@ -55,21 +56,23 @@ function hasNewDisk(question: Question): boolean {
  * The server has written snapshots, but its first log begins after them and reaches `zxid`. It has then lost its
  * `dataLogDir`, and the next leader has sent it the transactions after its newest snapshot.
  */
-function hasNewLogFolder(question: Question): boolean {
+function hasNewLogFolder(question: FileQuestion): boolean {
   const [firstLog] = logsOf(question);
   if (firstLog === undefined || firstLog.last < question.zxid || firstLog.zxid > question.zxid) return false;
   // One such snapshot is normal for a server that has joined with an empty disk long ago.
   return snapshotsOf(question).filter(({ last }) => last > 0 && last < firstLog.zxid).length > 1;
 }
 
-/** The record that follows `zxid` in a log is unreadable. */
-const hasDamagedEnd = (question: Question) =>
+/** The record in the place of the first proposal is unreadable. */
+const hasDamagedEnd = (question: FileQuestion) =>
   logsOf(question).some((log) =>
-    log.damage.some(({ afterZxid }) => (afterZxid === 0 ? log.zxid - 1 : afterZxid) === question.zxid),
+    log.damage.some(({ afterZxid }) =>
+      afterZxid === 0 ? log.zxid - 1 === question.zxid : afterZxid === question.proposals.previous,
+    ),
   );
 
 /** A log of that epoch was cut, and no later log shows that the server had caught up before `zxid`. */
-function hasCutLog(question: Question): boolean {
+function hasCutLog(question: FileQuestion): boolean {
   const { zxid } = question;
   const logs = logsOf(question).filter(({ last }) => last <= zxid && epochOf(last) === epochOf(zxid));
   return logs.some(({ last, hasPadding, damage }) => {
@@ -80,36 +83,30 @@ function hasCutLog(question: Question): boolean {
   });
 }
 
-const isConfiguredWithoutSync = ({ files }: Copy) =>
-  files.some(
-    ({ kind, path }) =>
-      kind === 'configuration' && parseProperties(readFileSync(path, 'latin1')).get('forceSync') === 'no',
-  );
-
-/** With `forceSync=no`, a server acknowledges what is only in the page cache, which a power cut or a kernel crash loses. */
-const mayHaveLostCache = ({ copy, unsyncedIds }: Question) =>
-  unsyncedIds.includes(copy.myid) || isConfiguredWithoutSync(copy);
-
-function hasSignOfLoss(question: Question): boolean {
-  const { scan, zxid } = question;
-  if (hasJoinedEmpty(question) || hasDamagedEnd(question)) return true;
-  // The other signs do not show when the loss happened. Once the old leader has rejoined, they would question every
-  // past election, for example after a host was replaced a month later.
-  const hasYetToRejoin = scan.copies.some((it) => hasLoggedAfter(scan, it, zxid) && !hasLeftEpoch(it, zxid));
-  return (
-    hasYetToRejoin &&
-    [hasNewDisk, hasNewLogFolder, hasCutLog, mayHaveLostCache].some((hasSign) => hasSign(question))
+/** The server is known to have had one of the proposals, or has gone back to before them within their epoch or later. */
+function wasRestored({ copy, proposals: { from }, facts }: Question): boolean {
+  return factsAbout(copy, facts).some(
+    ({ logged, lost }) =>
+      logged.some((zxid) => zxid >= from && epochOf(zxid) === epochOf(from)) ||
+      lost.some((range) => range.from <= from && epochOf(range.to) >= epochOf(from)),
   );
 }
 
-/**
- * Whether a server may have lost what it had logged after `zxid`. A repair can move the files of a server aside, so
- * another copy of the same server, made after the election, can show that it had lost nothing by then.
- */
-export function mayHaveLostLog(scan: Scan, copy: Copy, zxid: number, unsyncedIds: UnsyncedIds = []): boolean {
-  if (copy.kind !== 'directory') return false;
-  const ofServer = scan.copies.filter((it) => it === copy || (it.myid !== null && it.myid === copy.myid));
-  if (ofServer.some((it) => hasLoggedAfter(scan, it, zxid))) return false;
-  const witnesses = ofServer.filter((it) => it === copy || hasLeftEpoch(it, zxid));
-  return witnesses.every((it) => hasSignOfLoss({ scan, copy: it, zxid, unsyncedIds }));
+/** Returns null if nothing suggests that the server has lost the proposals. */
+export function findSignOfLoss(question: Question): SignOfLoss | null {
+  const { scan, copy, proposals, facts } = question;
+  if (copy.kind !== 'directory') return null;
+  // A power cut or a kernel crash loses the page cache, and leaves no trace.
+  if (factsAbout(copy, facts).some(({ skipsFsync }) => skipsFsync)) return 'unsynced';
+  if (wasRestored(question)) return 'restoredLog';
+  const zxid = proposals.from - 1;
+  const lacksLog = (it: Copy) =>
+    [hasJoinedEmpty, hasDamagedEnd, hasNewDisk, hasNewLogFolder, hasCutLog].some((hasSign) =>
+      hasSign({ ...question, copy: it, zxid }),
+    );
+  // A repair can move the files of a server aside. Another copy of it from after the election still has them.
+  const ofServer = scan.copies.filter(
+    (it) => it === copy || (it.myid !== null && it.myid === copy.myid && hasLeftEpoch(it, zxid)),
+  );
+  return ofServer.every(lacksLog) ? 'missingLog' : null;
 }

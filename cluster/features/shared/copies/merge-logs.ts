@@ -11,6 +11,7 @@ import { digestBytes, isRejected, type Txn } from '#zookeeper-files/format/txn.t
 import { recordHeaderBytes } from '#zookeeper-files/format/txn-log.ts';
 import type { Copy, CopyFile } from '#zookeeper-files/input/group-copies.ts';
 import { type LogDamage, LogScanner } from '#zookeeper-files/log/log-scanner.ts';
+import { partsOf } from '#zookeeper-files/log/record-view.ts';
 import { unpackedLog } from '#zookeeper-files/tree/server-tree.ts';
 
 export interface Log extends CopyFile {
@@ -64,6 +65,16 @@ export function openLog({ path }: Pick<Log, 'path'>, offset = 0): LogScanner {
 
 export function isWrite(opcode: number): boolean {
   return opcode !== opcodes.createSession && opcode !== opcodes.closeSession && opcode !== opcodes.error;
+}
+
+/** The length of a `multi` that has only a check of `/`, with its digest. Longer records are not decoded. */
+const testTransactionBytesMax = 65;
+
+/** Muster's test transactions and those that force a snapshot are a `multi` of one check, which changes no znode. */
+export function changesZnodes(scanner: LogScanner): boolean {
+  if (scanner.opcode !== opcodes.multi || scanner.length > testTransactionBytesMax)
+    return isWrite(scanner.opcode);
+  return partsOf(scanner.txn().change).some(({ kind }) => kind !== 'check' && kind !== 'error');
 }
 
 /** A run ends at each of `stamps`, which are in ascending order. Throws `Refusal`, `UnusableFile` and system errors. */
@@ -214,7 +225,7 @@ class Merge {
       run.last = zxid;
       run.lastTimeMs = scanner.timeMs;
       run.sizeBytes += recordHeaderBytes + scanner.length + 1;
-      if (isWrite(scanner.opcode)) run.writes += 1;
+      if (changesZnodes(scanner)) run.writes += 1;
       if (isStamp) run.lastDigest = scanner.txn().digest;
     }
     if (isStamp) this.#open = [];

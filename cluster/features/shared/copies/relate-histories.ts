@@ -12,6 +12,7 @@ import type { DisplayText } from '#i18n/message.ts';
 import { copiesMessages as messages } from '#i18n/messages/copies.en.ts';
 import type { Copy } from '#zookeeper-files/input/group-copies.ts';
 import { canPrecede, firstUnapplied } from './can-precede.ts';
+import { findDoubt } from './commit-doubt.ts';
 import { findCommitted, type Proposals, proposalsFrom } from './commit-evidence.ts';
 import {
   applyRules,
@@ -21,17 +22,17 @@ import {
   type RelationFact,
   relationRules,
 } from './history-rules.ts';
-import { mayHaveLostLog } from './lost-logs.ts';
+import { findIdleHistory } from './idle-epoch.ts';
 import type { Run } from './merge-logs.ts';
 import { defectsOf, differingPaths, type RebuiltTree, rebuildTree, usableBases } from './rebuild-tree.ts';
 import { gapsAfter, replayHistory } from './replay-history.ts';
 import type { Scan } from './scan-copies.ts';
+import { noFacts } from './server-facts.ts';
 import {
   copiesOf,
   type History,
   isAltered,
   type Part,
-  rangesOfRuns,
   supersedingSnapshot,
   traceHistory,
   traceRemaining,
@@ -52,11 +53,6 @@ export interface Branch {
 export interface Relation {
   readonly kind: Exclude<ComparedHistory['relation'], 'main'>;
   readonly why: DisplayText;
-  /**
-   * The history's uncommitted proposals. They are set if a later leader lacks them, and nothing suggests that they
-   * were committed or that a server lost them.
-   */
-  readonly proposals?: Proposals | null;
 }
 
 export interface RelatedHistory extends History {
@@ -64,13 +60,9 @@ export interface RelatedHistory extends History {
   readonly relation: Relation | null;
   /** Whether discarding the history could lose an acknowledged write. */
   readonly isCandidate: boolean;
+  /** Its last transactions, if they can be proposals. `commit-doubt.ts` decides whether they may be left out. */
+  readonly proposals?: Proposals | null;
 }
-
-/**
- * This timeout is twice the `initLimit` and `syncLimit` of Apache's sample configuration, for files that come without
- * their own.
- */
-export const usualLeaderTimeoutMs = 60_000;
 
 export function branchOf(history: History, other: History): Branch {
   const own = [...history.parts].filter((part) => !other.parts.has(part));
@@ -117,7 +109,8 @@ export async function relateHistories(
   const related: RelatedHistory[] = [];
   for (;;) {
     const history = traceRemaining(scan, related)[related.length];
-    if (history === undefined) return { histories: related, first: trees.peek(related[0]) };
+    if (history === undefined)
+      return { histories: withIdleHistory(related, scan), first: trees.peek(related[0]) };
     const [closest] = related
       .map((later, index) => ({ later, index, branch: branchOf(history, later) }))
       .sort((a, b) => b.branch.common - a.branch.common);
@@ -158,14 +151,32 @@ export async function relateHistories(
         isCandidate,
       });
     } else {
-      const relation = await classify({ history, later, branch }, scan, await trees.get(later));
+      const { proposals, ...relation } = await classify(
+        { history, later, branch },
+        scan,
+        await trees.get(later),
+      );
       related.push({
         ...history,
         relation,
+        proposals,
         isCandidate: relation.kind !== 'uncommitted' && (branch.writes > 0 || relation.kind === 'diverged'),
       });
     }
   }
+}
+
+/** The first history stays the candidate, because it has everything that the idle one has. */
+function withIdleHistory(related: readonly RelatedHistory[], scan: Scan): readonly RelatedHistory[] {
+  const [first, ...others] = related;
+  const idle = first && findIdleHistory(first, related, scan);
+  if (!idle) return related;
+  const common = idle.head.last;
+  // The voters are known only with the tree, so `commit-doubt.ts` counts the logs.
+  const { applied, answered } = findCommitted(first, common, () => false);
+  const proposals = applied + answered > 0 ? null : proposalsFrom(first, common + 1, idle);
+  const relation = { kind: 'unknown', why: messages.idleEpoch } as const;
+  return [{ ...first, proposals }, ...others, { ...idle, relation, isCandidate: false }];
 }
 
 /** Keeps only the latest tree, because a tree can be large. */
@@ -352,8 +363,8 @@ async function classify(
   { history, later, branch }: Record<'history' | 'later', History> & { readonly branch: Branch },
   scan: Scan,
   { imported: { tree } }: RebuiltTree,
-): Promise<Relation> {
-  const { parts, runs, ranges, common } = branch;
+): Promise<Relation & { readonly proposals: Proposals | null }> {
+  const { parts, common } = branch;
   const { isMajority } = votersOf(scan, tree);
   const { applied, answered, onMajority } = findCommitted(history, common, isMajority);
   const committed = Math.max(common, applied, answered, onMajority);
@@ -364,12 +375,11 @@ async function classify(
     later.snapshots.some(({ start }) => start > history.head.last);
   const split =
     isPurged && committed < history.head.last ? await findLaterSplit(history, committed, scan, tree) : null;
-  const proposals = proposalsFrom(history, split ?? common + 1);
+  const proposals = proposalsFrom(history, split ?? common + 1, later);
   // A server that truncated its log may have had these transactions, and acknowledged them.
   const without = epochEndAt(branch, later)?.logs.filter(({ hasPadding }) => hasPadding) ?? [];
-  const hasMajorityWithout = isMajority(
-    without.map(({ copy }) => copy).filter((copy) => !mayHaveLostLog(scan, copy, common)),
-  );
+  const witnesses = without.map(({ copy }) => copy);
+  const doubt = proposals && findDoubt(proposals, { scan, witnesses, isMajority }, noFacts);
   const facts: Facts<RelationFact> = {
     reusesZxids: () => reusesZxids(branch, later),
     mayPartLater: () => split !== null,
@@ -381,9 +391,9 @@ async function classify(
         copiesOf(part).every((copy) => supersedingSnapshot(copy, part, later.snapshots) !== undefined),
       ),
     isOnMajority: () => onMajority > 0,
-    hasMajorityWithout: () => hasMajorityWithout,
-    isReadable: () => countIndexes(rangesOfRuns(runs)) >= countIndexes(ranges),
-    dependsOnLimits: () => (proposals?.activeMs ?? 0) > usualLeaderTimeoutMs,
+    outlastsLeader: () => doubt?.kind === 'outlasted',
+    hasMajorityWithout: () => isMajority(witnesses) && !doubt,
+    isReadable: () => proposals !== null,
   };
   const { verdict: kind, reason } = await applyRules(relationRules, facts);
   if (reason === 'uncommitted') {
@@ -391,13 +401,7 @@ async function classify(
     assert(epoch > epochOf(common), 'only the leader of a later epoch discards proposals');
     return { kind, why: messages.uncommitted({ epoch }), proposals };
   }
-  const wasElectedWithout =
-    hasMajorityWithout || !scan.copies.some((copy) => mayHaveLostLog(scan, copy, common));
-  return {
-    kind,
-    why: messages[reason],
-    proposals: kind === 'unknown' && isReplaced && wasElectedWithout ? proposals : null,
-  };
+  return { kind, why: messages[reason], proposals: kind === 'unknown' && isReplaced ? proposals : null };
 }
 
 /** The lines `server.N=…` of `/zookeeper/config`, which exists since 3.5. */

@@ -7,12 +7,13 @@ import { hex } from '#base/ids.ts';
 import { Refusal } from '#control/jobs/unusable-file.ts';
 import { copiesErrors } from '#i18n/messages/copies.en.ts';
 import type { Copy } from '#zookeeper-files/input/group-copies.ts';
+import { lastPartOf } from './last-part.ts';
 import { readRuns } from './read-runs.ts';
 import { usableBases } from './rebuild-tree.ts';
 import { branchOf, type RelatedHistory } from './relate-histories.ts';
 import { gapsAfter } from './replay-history.ts';
 import type { Scan } from './scan-copies.ts';
-import { copiesOf, type History, type Part, supersedingSnapshot } from './trace-history.ts';
+import type { History } from './trace-history.ts';
 
 export const historyLetter = (index: number): string => String.fromCharCode(65 + index);
 
@@ -28,37 +29,6 @@ export function recommendedHistory(
     (copy !== undefined && other === undefined ? lastPartOf(copy, ranked)?.history : undefined) ?? ranked[0];
   assert(best !== undefined, 'the first history is always a candidate');
   return best;
-}
-
-/**
- * The last part of the state that a server loads. A directory can also hold the remains of an earlier history with
- * higher zxids, so the time decides between histories that no snapshot supersedes.
- */
-export function lastPartOf<Own extends History>(
-  copy: Copy,
-  histories: readonly Own[],
-): { readonly history: Own; readonly part: Part } | null {
-  const snapshots = histories.flatMap((history) => history.snapshots);
-  const held = histories.flatMap((history) => {
-    const parts = [...history.parts].filter((part) => part.last > 0 && copiesOf(part).includes(copy));
-    const [part] = parts;
-    const timeMs = parts.reduce((latest, { lastTimeMs }) => Math.max(latest, lastTimeMs), 0);
-    if (part === undefined) return [];
-    const loaded = supersedingSnapshot(copy, part, snapshots);
-    const isSuperseded =
-      loaded !== undefined &&
-      (!history.parts.has(loaded) || (part.last > loaded.last && history.head.last < loaded.zxid));
-    return [{ history, part, timeMs, count: parts.length, isSuperseded }];
-  });
-  return (
-    held.sort(
-      (a, b) =>
-        Number(a.isSuperseded) - Number(b.isSuperseded) ||
-        b.timeMs - a.timeMs ||
-        b.part.last - a.part.last ||
-        b.count - a.count,
-    )[0] ?? null
-  );
 }
 
 /** Throws `Refusal`. */

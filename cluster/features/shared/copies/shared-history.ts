@@ -54,6 +54,10 @@ export class SharedHistory {
     return first.fromMs < second.toMs && second.fromMs < first.toMs;
   }
 
+  endsBefore = (a: Copy, b: Copy): boolean => this.#periodOf(a).toMs <= this.#periodOf(b).fromMs;
+  /** The time of the copy's oldest known transaction. Further writes do not change it. */
+  startOf = (copy: Copy): number => this.#periodOf(copy).fromMs;
+
   /** Without transactions, the period ends before it begins, and overlaps no other. */
   #periodOf(copy: Copy): { readonly fromMs: number; readonly toMs: number } {
     const times = [...(this.#stamps.get(copy)?.values() ?? [])].sort((x, y) => x - y);

@@ -32,6 +32,8 @@ export interface History extends Required<TraceOptions> {
   readonly known: readonly IndexRange[];
   /** What preceded each epoch, if the files show that. */
   readonly epochEnds: ReadonlyMap<number, EpochEnd>;
+  /** The copies that have entered a later epoch at its end. It is then the beginning of another history. */
+  readonly enteredBy?: readonly Copy[];
 }
 
 /** Each history is named by a letter, which limits their number. */

@@ -10,7 +10,7 @@ import type { Files } from '#features/shared/copies/testing/recording.ts';
 import { create, first, log, second, snapshot } from '#features/shared/copies/testing/small-files.ts';
 import { diagnosisErrors } from '#i18n/messages/diagnosis.en.ts';
 import { collectScript } from '../collection/script.ts';
-import { collected, epochs } from '../diagnosis/testing/collected.ts';
+import { collected, epochs, serving } from '../diagnosis/testing/collected.ts';
 import { writeEvidence } from '../diagnosis/testing/outages.ts';
 import { unpack } from '../hosts/archive.ts';
 import { valuesOf } from '../hosts/collection-files.ts';
@@ -30,10 +30,14 @@ const inFolder = (folder: string, files: Files) =>
   Object.fromEntries(Object.entries(files).map(([name, bytes]) => [`${folder}/${name}`, bytes]));
 
 describe('a copy that was left in a data folder', () => {
-  async function judge(servers: Files, leftover: Files, third = servers) {
+  async function judge(servers: Files, leftover: Files, third = servers, isServing = false) {
     const incident = Incident.create(temporaryFolder(), {});
     const folder = writeEvidence({
-      ...collected([{ files: servers }, { files: servers }, { files: third }]),
+      ...collected(
+        isServing
+          ? [...serving(servers), { files: third, mode: 'follower' }]
+          : [{ files: servers }, { files: servers }, { files: third }],
+      ),
       ...inFolder('zk-1/leftover-1', { ...leftover, 'path.txt': Buffer.from('/data/version-2.bak') }),
       ...inFolder('zk-2/leftover-1', { ...leftover, 'path.txt': Buffer.from('/data/version-2.bak') }),
       ...inFolder('zk-3/leftover-1', { ...disk(4, 50), 'path.txt': Buffer.from('/data/staging') }),
@@ -64,15 +68,14 @@ describe('a copy that was left in a data folder', () => {
     ['is of another ensemble', disk(5), disk(9, 10), /^startComplete: .*not data of this ensemble/],
     ['continues the data', disk(3), disk(5), /^recoverAll: .*has 2 writes that no server has/],
     ['has the only data', {}, disk(5), /^recoverAll: .*has 5 writes that no server has/],
-    [
-      'was given up long ago',
-      continued(6),
-      disk(5),
-      /^startComplete: .*2 writes .*continued without.*--verify/,
-    ],
+    ['was given up long ago', continued(6), disk(5), /^startComplete: .*2 writes .*continued without/],
     ['was given up a moment ago', continued(1), disk(7), /^recoverAll: .*has 4 writes that no server has/],
   ])('is judged once, by its content, if it %s', async (_name, servers, leftover, expected) => {
     expect(await judge(servers, leftover)).toMatch(expected);
+  });
+
+  it('needs a decision once all serve, if the servers have continued without its writes', async () => {
+    expect(await judge(continued(6), disk(5), continued(6), true)).toMatch(/^chooseInQuorum: /);
   });
 
   it('is not called obsolete if it cannot be compared', async () => {

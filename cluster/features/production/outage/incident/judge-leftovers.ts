@@ -1,7 +1,7 @@
 /** Judges the copies that people have left in the data folders by their content, and adds those that a repair needs. */
 import { join } from 'node:path';
 import type { Outcome } from '#api/errors.ts';
-import { escapeControls, shellQuote } from '#base/command-text.ts';
+import { escapeControls } from '#base/command-text.ts';
 import { ok } from '#base/result.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { leftoverMessages as messages } from '#i18n/messages/collection.en.ts';
@@ -15,10 +15,10 @@ type Examine = RecoveryEnvironment['examine'];
 
 /**
  * `abandoned`: it has writes of its own, but the servers have since accepted more than those. `witness`: it has the
- * last transactions of a server, which would otherwise count as uncommitted.
+ * last transactions of a server, which would otherwise count as uncommitted. `proposals`: the verdict must name it.
  */
 type Verdict =
-  | { readonly kind: 'obsolete' | 'foreign' | 'witness' }
+  | { readonly kind: 'obsolete' | 'foreign' | 'witness' | 'proposals' }
   | { readonly kind: 'needed' | 'abandoned'; readonly count: number };
 
 export const leftoverFolderOf = ({ folder }: Incident): string => join(folder, 'leftovers');
@@ -41,7 +41,8 @@ function judge(copy: string, situation: RepairSituation, before: RepairSituation
   const isWitness =
     withProposals(before).some((name) => !withProposals(situation).includes(name)) &&
     servers.some((files) => writesOf(own, files) > 0);
-  if (count === 0) return { kind: isWitness ? 'witness' : 'obsolete' };
+  const hasLeftOutWrites = own.branches?.some(({ doubt, writes }) => doubt === null && writes.length > 0);
+  if (count === 0) return { kind: isWitness ? 'witness' : hasLeftOutWrites ? 'proposals' : 'obsolete' };
   return { kind: servers.some((files) => writesOf(files, own) >= count) ? 'abandoned' : 'needed', count };
 }
 
@@ -70,13 +71,13 @@ async function judgeAll(
   return together.ok ? ok([...verdicts, ...together.value]) : together;
 }
 
-function describe(verdict: Verdict, { path, copy, server }: Leftover): DisplayText {
+function describe(verdict: Verdict, { path, server }: Leftover): DisplayText {
   const place = { server, path: escapeControls(path) };
   if (!('count' in verdict)) return messages[verdict.kind](place);
-  const counted = { ...place, count: verdict.count };
-  return verdict.kind === 'needed'
-    ? messages.needed(counted)
-    : messages.abandoned({ ...counted, copy: shellQuote(copy) });
+  return (verdict.kind === 'needed' ? messages.needed : messages.continuedWithout)({
+    ...place,
+    count: verdict.count,
+  });
 }
 
 /** No plan changes such a copy, so one that is left out cannot be lost. Each is judged once in a run. */
@@ -108,9 +109,12 @@ export function withLeftovers(
         if (verdict !== undefined) notify(describe(verdict, leftover));
       }
     }
+    // Someone may have given a copy up on purpose, so the question about it waits until the service is restored.
+    const isRestored = (examined.value.repair?.kind ?? 'advice') === 'advice';
+    const kinds = ['needed', 'witness', ...(isRestored ? ['abandoned', 'proposals'] : [])];
     const needed = leftovers
       .map(({ copy }) => copy)
-      .filter((copy) => ['needed', 'witness'].includes(verdicts.get(copy)?.kind ?? ''));
+      .filter((copy) => kinds.includes(verdicts.get(copy)?.kind ?? ''));
     return needed.length === 0 ? examined : examine(folder, { ...choices, verify: [...verify, ...needed] });
   };
 }

@@ -18,6 +18,7 @@ import type { Examination } from '../diagnosis/analysis/analyze.ts';
 import { valuesOf } from '../hosts/collection-files.ts';
 import type { Action } from '../repair-plan/actions.ts';
 import type { ChosenRepair } from '../repair-plan/choose-repair.ts';
+import { leftOutBy, leftOutTexts } from '../repair-plan/left-out.ts';
 import { approvedRolesAfter } from '../repair-plan/list-consent.ts';
 import { memberName, memberNames } from '../repair-plan/names.ts';
 import { allActions, type PlanContext, planId } from '../repair-plan/plan.ts';
@@ -99,6 +100,8 @@ export interface NextCommand {
   readonly survivor?: string | undefined;
   /** The next command gives up these servers, for which no source was named. */
   readonly without?: readonly number[];
+  /** The servers in `without` are left out because of their foreign disks. */
+  readonly isForeign?: boolean;
 }
 
 const needsOtherSources: readonly ChosenRepair['decision'][] = [
@@ -115,6 +118,9 @@ const end = (outcome: RecoveryEnd['outcome'], ...texts: readonly DisplayText[]):
   outcome,
   texts,
 });
+
+const leaveOut = ({ without }: ChosenRepair): NextCommand | null =>
+  without === undefined ? null : { without, isForeign: true };
 
 /** An ending that needs the operator closes with the next step, so the reminders come before it. */
 const withReminders = ({ outcome, texts }: RecoveryEnd, reminders: readonly DisplayText[]) =>
@@ -140,6 +146,8 @@ export class RecoveryRun {
   #lockedOut: readonly Member[] = [];
   /** The servers that have failed the commit test since the last collection. */
   #stalled: readonly string[] = [];
+  /** What the quorum goes on without, according to the last examination. */
+  #leftOut: readonly DisplayText[] = [];
   readonly #servers = new ServerStates();
   readonly #decisions: RepeatedDecisions;
 
@@ -166,12 +174,22 @@ export class RecoveryRun {
         ...(result.choices?.length && { copies: this.#copies }),
       },
       ...(needsSudo && { next: { ...result.next, sudo: true } }),
-      texts: [...this.#servers.describeStopped(), ...withReminders(result, temporaryTexts(incident))],
+      texts: [
+        ...this.#servers.describeStopped(),
+        ...withReminders(result, [...this.#unnamedLosses(result), ...temporaryTexts(incident)]),
+      ],
     };
     incident.record('result', result);
     incident.progress.end(result);
     if (result.outcome === 'verified') incident.update({ isClosed: true });
     return result;
+  }
+
+  /** A verdict names what was left out. Any other ending after a change must do so too. */
+  #unnamedLosses({ texts }: RecoveryEnd): readonly DisplayText[] {
+    const said = texts.join(' ');
+    const { hasChanges } = this.#environment.incident.progress.value;
+    return hasChanges ? this.#leftOut.filter((text) => !said.includes(String(text))) : [];
   }
 
   /** Returns null if another round must follow. */
@@ -277,6 +295,7 @@ export class RecoveryRun {
     const { context, repair } = examined;
     const { members, confirmed } = context;
     this.#servers.observe(context);
+    this.#leftOut = repair === null ? leftOutTexts(context, { isFinal: true }) : leftOutBy(repair, context);
     if (repair?.decision === 'unloadedData') {
       saveExamination(this.#environment.incident, folder, examined);
       const reasons = members.flatMap((it) =>
@@ -353,6 +372,8 @@ export class RecoveryRun {
     const typed = isDryRun ? null : await operator.acceptLoss(id, choices);
     const choice = choices.find((it) => it.id === typed);
     if (typed !== id && choice === undefined) {
+      if (repair.decision === 'foreignInput')
+        return { ...end('blocked', planMessages.confirmDisk({ id })), next: leaveOut(repair) };
       const howToAccept = (
         isAboutList
           ? membershipPlanMessages.confirm
@@ -384,7 +405,7 @@ export class RecoveryRun {
     context: PlanContext,
   ): Promise<RecoveryEnd | null> {
     const { incident, hosts, isDryRun } = this.#environment;
-    if (context.foreign.length > 0) return { ...end('blocked'), next: null };
+    if (context.foreign.length > 0) return { ...end('blocked'), next: leaveOut(repair) };
     const actions = allActions(repair, context);
     const hasSteps = phases.length > 0;
     const missing = this.#unnamed(context);

@@ -56,6 +56,8 @@ export interface Repair {
   readonly stopsAll?: true;
   /** The history that Muster recommends, if a person must name one. */
   readonly survivor?: string;
+  /** The servers that Muster recommends to leave out. */
+  readonly without?: readonly number[];
 }
 
 export const act = (kind: MemberAction, members: readonly Member[]): readonly Action[] =>

@@ -43,6 +43,7 @@ export async function chooseRepair(given: RepairSituation, propose = decide): Pr
     ],
   };
   if (loss !== undefined && !accepted.includes(loss)) {
+    if (decision === 'foreignInput') return { ...repair, ...decided, reasons: [], confirm: loss.id };
     const { choices = [], reasons, stopsAll } = repair;
     const blocked = withoutRepair('blocked', situation, ...(stopsAll || choices.length > 0 ? reasons : []));
     return { ...blocked, ...decided, loss, choices, decision, confirm: loss.id };

@@ -18,6 +18,7 @@ import {
   askForData,
   askForFiles,
   correctFolders,
+  refuseForeignInput,
   stopAll,
   stopStandalones,
   withoutRepair,
@@ -81,7 +82,7 @@ export const decisionTable = {
   foreignInput: {
     reason: 'A server or a copy of another ensemble must be neither changed nor used.',
     when: ({ foreign }) => foreign.length > 0,
-    repair: ({ foreign }) => ({ kind: 'blocked', reasons: foreign, actions: [] }),
+    repair: refuseForeignInput,
   },
   unloadedData: {
     reason:

@@ -177,7 +177,10 @@ function quorumFacts(leader: Member, situation: RepairSituation) {
       !(isUnknown(member) && member.wasCollected),
   );
   // Only the files of the other voters show whether one of them has lost what a target still has.
-  const witnesses = targets.some((it) => hasProposals(it, leader))
+  const needsWitnesses = (member: Member) =>
+    hasProposals(member, leader) ||
+    member.data.files?.branches?.some(({ doubt }) => doubt?.kind === 'noMajority');
+  const witnesses = targets.some(needsWitnesses)
     ? members.filter((it) => isVoter(it) && !it.wasCollected)
     : [];
   const needed = [leader, ...witnesses, ...(targets.length > 0 ? targets : members)];

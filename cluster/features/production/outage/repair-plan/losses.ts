@@ -20,6 +20,14 @@ const endPrefix = 'end-';
 export const endIdOf = (zxid: number, timeMs: number): string => `${endPrefix}${shortId(zxid, timeMs)}`;
 export const isEndId = (id: string): boolean => id.startsWith(endPrefix);
 
+/** This id is among the confirmed ones once an earlier repair has imported the history with that end. */
+export const importedIdOf = (endId: string): string => `imported-${endId}`;
+
+const ownDiskPrefix = 'disk-';
+/** A person confirms with this id that the history which began at that time is of this ensemble. */
+export const ownDiskIdOf = (startMs: number): string => `${ownDiskPrefix}${shortId(startMs)}`;
+export const isOwnDiskId = (id: string): boolean => id.startsWith(ownDiskPrefix);
+
 export const listIdOf = (roles: string): string => `${listIdPrefix}${shortId(roles)}`;
 
 /** An id that was confirmed for one ensemble means nothing for another. */
@@ -130,6 +138,9 @@ export function historyNotes({ histories, branches }: Recovery): readonly Displa
       ).flatMap(([text, list]) => (list.length === 0 ? [] : text({ history, ...pathList(list) }))),
     ),
     ...loginNotes(branches),
+    ...(candidates.length > 1 && candidates.some((it) => it.commonZxid === '0')
+      ? [messages.noCommonHistory]
+      : []),
     ...(candidates.length > 1 ? candidates : []).map(
       ({ id, copies, writes, commonZxid, why }) =>
         concatText`${messages.history({ history: id, copies: copies.join(', '), count: writes, zxid: hexId(commonZxid) })} ${why}`,
@@ -137,8 +148,16 @@ export function historyNotes({ histories, branches }: Recovery): readonly Displa
   ];
 }
 
-export const missingRanges = ({ plan }: Recovery): Loss['ranges'] =>
-  plan.missing.map(({ from, to }) => ({ from: Number(from), to: Number(to) }));
+/** The files alone can make a history that is imported look like proposals, which `plan.missing` omits. */
+export const missingRanges = ({ plan, histories, branches }: Recovery): Loss['ranges'] => [
+  ...plan.missing.map(({ from, to }) => ({ from: Number(from), to: Number(to) })),
+  ...histories
+    .filter(({ id, isCandidate }) => !isCandidate && branches.some(({ history }) => history === id))
+    .map(({ lastZxid, transactions }) => ({
+      from: Number(lastZxid) - transactions + 1,
+      to: Number(lastZxid),
+    })),
+];
 
 /**
  * Describes the loss of a recovery. Its id is that of `muster recover`, so the plan passes on only what the person

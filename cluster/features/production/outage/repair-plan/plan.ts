@@ -7,7 +7,8 @@ import { type DisplayText, joinText, uniqueTexts } from '#i18n/message.ts';
 import { planMessages as messages } from '#i18n/messages/plan.en.ts';
 import type { Action } from './actions.ts';
 import type { ChosenRepair } from './choose-repair.ts';
-import { isEndId, shortId } from './losses.ts';
+import { rangeText } from './left-out.ts';
+import { isEndId, isOwnDiskId, shortId } from './losses.ts';
 import { memberName } from './names.ts';
 import { cautionWithoutPlan } from './optional-plan.ts';
 import { includes, isUnknown, needsRepair } from './predicates.ts';
@@ -17,7 +18,7 @@ import { type EndingContext, endingSteps } from './steps/ending.ts';
 import { savedTreeFile } from './steps/muster-commands.ts';
 import { type StepContext, writeSteps } from './steps/write-steps.ts';
 import { newestMembers, summarize, waitingMembers } from './summary.ts';
-import { rangeText, verificationFailures } from './verification.ts';
+import { verificationFailures } from './verification.ts';
 
 export interface PlanContext extends StepContext, EndingContext {
   /** The paths of this evidence that hold data, and those after `--verify`. */
@@ -156,7 +157,8 @@ function nextOptions(repair: ChosenRepair | null, context: PlanContext): readonl
     verify: pathArguments(pathsToVerify(repair, context)),
   };
   const decided = context.confirmed.filter(
-    (id) => isEndId(id) || id === context.serverList?.id || repair?.loss?.covers?.includes(id),
+    (id) =>
+      isEndId(id) || isOwnDiskId(id) || id === context.serverList?.id || repair?.loss?.covers?.includes(id),
   );
   // Whoever runs these commands also needs those of the next plan.
   return [

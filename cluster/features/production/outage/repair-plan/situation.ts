@@ -6,6 +6,7 @@ import type { CopiesComparison, CopiesPlan, ExportedHistory } from '#api/outage/
 import type { OutageCause } from '#api/outage/outage-causes.ts';
 import type { PlanStep } from '#api/outage/repair-plan.ts';
 import type { Result } from '#base/result.ts';
+import type { Doubt } from '#features/shared/copies/doubt.ts';
 import type { Restriction } from '#features/shared/copies/restriction.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import type { ReachedZxid } from './reached-zxid.ts';
@@ -21,9 +22,27 @@ export interface Difference {
   /** The files prove that both copies have committed transactions of their own. */
   readonly isDiverged: boolean;
   /** The transactions of the other copy that may be uncommitted, and that a later leader lacks. */
-  readonly proposals?: IndexRange & { readonly writes?: readonly string[] };
+  readonly proposals?: IndexRange;
   /** The other server has since joined the history of this one, and has them only in files that it no longer loads. */
   readonly isInOldFiles?: boolean;
+}
+
+/** The transactions of a copy that are not in the history of the quorum. */
+export interface CopyBranch extends IndexRange {
+  readonly transactions: number;
+  /** The first few, such as "create /a". */
+  readonly writes: readonly string[];
+  /** Identifies the history that ends with them. */
+  readonly endId: string;
+  readonly serverId: number | null;
+  /** Null if they may be left out without a decision. `committed`: they are no proposals. */
+  readonly doubt: Doubt | { readonly kind: 'committed' } | null;
+  readonly proposalsId?: string | undefined;
+  /** They continue the quorum's history, so the copy may only have been taken later. */
+  readonly isContinuation: boolean;
+  readonly isInOldFiles: boolean;
+  /** The quorum's tree lacks one of their changes, or they leave an ephemeral znode behind. */
+  readonly lacksChanges: boolean;
 }
 
 /** Identifies the content of `dataDir` and `dataLogDir`, so that a step can notice a change. */
@@ -77,6 +96,7 @@ export interface DataFiles {
   readonly shortfall?: Shortfall | undefined;
   /** What this copy lacks of each other copy. The map has no entry for a copy that could not be compared. */
   readonly lacks: Map<DataFiles, Difference>;
+  readonly branches?: readonly CopyBranch[] | undefined;
 }
 
 export type MemberData =
@@ -290,6 +310,8 @@ export interface RepairSituation extends Decisions {
   readonly faults: readonly Fault[];
   /** Each names an input that does not belong to this ensemble. */
   readonly foreign: readonly DisplayText[];
+  /** The servers whose disks are the only such inputs. `ownId` accepts their data, if it may be this ensemble's. */
+  readonly foreignDisks?: { readonly ids: readonly number[]; readonly ownId: string | undefined } | undefined;
   /** The earlier copies that the servers' data does not show to be theirs. */
   readonly unproven: readonly UnprovenCopy[];
   readonly unfinished?: readonly UnfinishedRepair[];

@@ -5,10 +5,11 @@ import type { DisplayText } from '#i18n/message.ts';
 import { membershipPlanMessages } from '#i18n/messages/membership-plan.en.ts';
 import { planMessages as messages } from '#i18n/messages/plan.en.ts';
 import type { ChosenRepair } from './choose-repair.ts';
+import { leftOutBy } from './left-out.ts';
 import { memberName, memberNames } from './names.ts';
 import { isServing, missingFrom, reachedZxid, wasCopiedLater } from './predicates.ts';
 import type { Member, RepairSituation } from './situation.ts';
-import { retiredTexts, savedProposals } from './verification.ts';
+import { retiredTexts } from './verification.ts';
 
 const copiesOf = ({ members }: RepairSituation) =>
   members.flatMap((member) => (member.data.files ? [{ member, files: member.data.files }] : []));
@@ -83,6 +84,7 @@ export function summarize(
 ): readonly DisplayText[] {
   const { kind, reasons, loss, confirm } = repair;
   const { members, omitted, faults } = situation;
+  if (situation.foreign.length > 0 && loss) return [...loss.texts, messages.confirmDisk({ id: loss.id })];
   if (situation.foreign.length > 0 || repair.decision === 'unmountedVolume') return reasons;
   const waiting = waitingMembers(repair, situation);
   const isNew =
@@ -125,7 +127,7 @@ export function summarize(
 export function briefSummary(repair: ChosenRepair, situation: RepairSituation): readonly DisplayText[] {
   const { loss, reasons, kind } = repair;
   if (kind === 'advice' || ['foreignInput', 'unloadedData', 'unmountedVolume'].includes(repair.decision))
-    return reasons;
+    return repair.decision === 'foreignInput' && loss ? loss.texts : reasons;
   return [
     ...(loss?.texts ?? []),
     ...situation.members.flatMap((it) =>
@@ -138,10 +140,5 @@ export function briefSummary(repair: ChosenRepair, situation: RepairSituation): 
   ];
 }
 
-const proposalNotes = ({ kind }: ChosenRepair, situation: RepairSituation) =>
-  kind === 'repair'
-    ? savedProposals(
-        copiesOf(situation).map(({ files }) => files),
-        situation,
-      )
-    : [];
+const proposalNotes = (repair: ChosenRepair, situation: RepairSituation) =>
+  repair.kind === 'repair' ? leftOutBy(repair, situation) : [];

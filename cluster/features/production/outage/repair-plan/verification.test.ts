@@ -72,7 +72,7 @@ it('requires of a follower every earlier transaction that the leader has, and no
     files.lacks.set(...lacks);
     return String(verdictText(situation, canRestart));
   };
-  expect(verdictIf(own, earlier, proposed)).toMatch(/^Verified.*0xa-0xb/);
+  expect(verdictIf(own, earlier, proposed)).toMatch(/^Verified/);
   expect(verdictIf(own, earlier, { ...none, transactions: 1, writes: 1 })).toMatch(/^Not/);
   expect(verdictIf(leaders, earlier, { ...none, transactions: 1, writes: 1 })).toMatch(/^Verified/);
   expect(verdictIf(leaders, own, proposed)).toMatch(/^Not/);

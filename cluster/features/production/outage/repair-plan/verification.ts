@@ -2,12 +2,12 @@
 
 import { mergeRanges } from '#api/history/log-ranges.ts';
 import { assert } from '#base/assert.ts';
-import { escapeControls } from '#base/command-text.ts';
 import { hex } from '#base/ids.ts';
 import { type DisplayText, joinText } from '#i18n/message.ts';
 import { membershipPlanMessages } from '#i18n/messages/membership-plan.en.ts';
 import { planMessages as messages } from '#i18n/messages/plan.en.ts';
 import { verdictMessages } from '#i18n/messages/verdict.en.ts';
+import { leftOutTexts, rangeText } from './left-out.ts';
 import { membershipChange } from './list-consent.ts';
 import { openDiscrepancies } from './losses.ts';
 import { memberName, memberNames } from './names.ts';
@@ -15,7 +15,7 @@ import { olderDataLoss, openOlderData } from './older-data.ts';
 import { holds, includes, isDiscarded, isListed, isServing, isVoter } from './predicates.ts';
 import { refusedClientsTexts } from './refused-clients.ts';
 import { shortfallText } from './shortfall.ts';
-import type { DataFiles, Member, RepairSituation } from './situation.ts';
+import type { Member, RepairSituation } from './situation.ts';
 import { differenceTexts } from './start-check.ts';
 import { abandonedRepairTexts, describeRepair, openRepairs } from './unfinished-repairs.ts';
 import { unmountedTexts } from './unmounted-volumes.ts';
@@ -64,9 +64,6 @@ function failureOf(member: Member, leader: Member, { earlier }: RepairSituation)
     : messages.differsFromLeader({ server, zxid: hex(own.lastZxid), other: hex(leaders.lastZxid) });
 }
 
-export const rangeText = ({ from, to }: RepairSituation['givenUp'][number]): string =>
-  from === to ? hex(to) : `${hex(from)}-${hex(to)}`;
-
 /** Everything that a successful verification does not cover. */
 export function givenUpTexts(situation: RepairSituation): readonly DisplayText[] {
   const { earlier, givenUp, omitted } = situation;
@@ -74,35 +71,12 @@ export function givenUpTexts(situation: RepairSituation): readonly DisplayText[]
     ...abandonedRepairTexts(situation),
     ...(olderDataLoss(situation)?.texts ?? []),
     ...(earlier?.discrepancies ?? []).map(({ what }) => what),
+    ...leftOutTexts(situation, { isFinal: true }),
     ...(givenUp.length === 0
       ? []
       : [messages.givenUpRanges({ ranges: mergeRanges(givenUp).map(rangeText).join(', ') })]),
     ...(omitted.length === 0 ? [] : [messages.givenUpServers({ servers: memberNames(omitted) })]),
   ];
-}
-
-const placeOf = ({ paths }: DataFiles) => escapeControls(paths.join(', '));
-
-/** The possibly uncommitted transactions in these copies that a member lacks. The longest copy of each is named. */
-export function savedProposals(
-  copies: readonly DataFiles[],
-  { members }: RepairSituation,
-): readonly DisplayText[] {
-  const found = copies
-    .flatMap((copy) =>
-      members.flatMap(({ data }) => {
-        const range = data.files?.lacks.get(copy)?.proposals;
-        return range === undefined ? [] : { range, copy };
-      }),
-    )
-    .sort((a, b) => a.range.to - b.range.to);
-  return [...new Map(found.map((it) => [it.range.from, it])).values()].map(({ range, copy }) =>
-    messages.proposalsSaved({
-      count: range.to - range.from + 1,
-      zxids: range.writes?.length ? `${rangeText(range)}: ${range.writes.join(', ')}` : rangeText(range),
-      path: placeOf(copy),
-    }),
-  );
 }
 
 /** A named server stays down, and may be a new one that cannot join. */
@@ -156,7 +130,7 @@ export function verdictText(
   endState?: EndState,
   { commits = messages.commitNotInFiles, heading, hasCause }: VerdictOptions = {},
 ): DisplayText {
-  const { members, omitted, majority, earlier, confirmed } = situation;
+  const { members, omitted, majority } = situation;
   const failures = verificationFailures(situation);
   if (failures.length > 0)
     return joinText([messages.notVerified, ...absenceTexts(situation), ...failures], ' ');
@@ -164,7 +138,6 @@ export function verdictText(
   const exceptions = givenUpTexts(situation);
   const verified = exceptions.length === 0 ? (heading ?? messages.verified) : messages.verifiedExcept;
   const isFragile = omitted.length > 0 && members.filter(isVoter).length === majority;
-  const copies = earlier?.copies ?? [];
   // The start of a server that stays down was not judged.
   const hasAbsent = situation.retired.length + omitted.length > 0;
   const ofServing = (text: DisplayText) =>
@@ -177,10 +150,6 @@ export function verdictText(
       ...exceptions,
       ...absenceTexts(situation),
       ...(isFragile ? [messages.noSpareVoter] : []),
-      ...copies.flatMap((it) =>
-        confirmed.includes(it.endId) ? messages.writesSaved({ path: placeOf(it) }) : [],
-      ),
-      ...savedProposals(copies, situation),
       ...refusedClientsTexts(situation),
       commits,
       ...(endState.canRestart ? endState.texts.map(ofServing) : []),

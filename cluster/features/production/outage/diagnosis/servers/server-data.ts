@@ -2,7 +2,7 @@
 import type { EvidenceLine } from '#api/outage/outage-diagnosis.ts';
 import type { ServerDirectory } from '#api/recovery/recovery.ts';
 import type { DataState } from '#zookeeper-files/input/data-state.ts';
-import type { DataFiles } from '../../repair-plan/situation.ts';
+import type { CopyBranch, DataFiles } from '../../repair-plan/situation.ts';
 
 export interface ServerData extends DataFiles {
   readonly kind: 'data';
@@ -11,6 +11,7 @@ export interface ServerData extends DataFiles {
   readonly label: string;
   readonly evidence: EvidenceLine;
   readonly state: DataState;
+  readonly branches: CopyBranch[];
   /** The zxid of the copy's newest valid snapshot. */
   readonly snapshotZxid: number | null;
   /** The size of the tree that its files give. */

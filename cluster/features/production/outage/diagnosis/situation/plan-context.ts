@@ -31,6 +31,8 @@ export interface DecisionOptions extends MemberOptions {
   readonly ownRepairId?: string | undefined;
   readonly givenUp?: readonly IndexRange[] | undefined;
   readonly approvedRoles?: string | undefined;
+  /** The ids of the proposals that an earlier run has found reason to doubt. */
+  readonly doubted?: readonly string[] | undefined;
   /** Muster itself has started these servers as one ensemble, in which each has its own addresses for the others. */
   readonly isOneEnsemble?: boolean | undefined;
 }
@@ -42,7 +44,9 @@ export type RecoveryPreviewer = (
   receivers: Required<Pick<Recovery, 'serverList' | 'closesSessions'>>,
 ) => ReturnType<PreviewRecovery>;
 
-export interface PlanOptions extends DecisionOptions, Pick<RepairSituation, 'foreign' | 'unproven'> {
+export interface PlanOptions
+  extends DecisionOptions,
+    Pick<RepairSituation, 'foreign' | 'foreignDisks' | 'unproven'> {
   /** The input and what was known earlier, as arguments of a command. */
   readonly paths: readonly string[];
   readonly verify: readonly string[];

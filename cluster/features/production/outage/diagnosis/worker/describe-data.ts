@@ -113,15 +113,12 @@ export async function describeData(
     oversized:
       oversized && !isRefused && wrongTree === null ? { ...oversized, file: nameOf(oversized.file) } : null,
     lacks: new Map(),
+    branches: [],
   };
   const damage = refusals.map(({ file: name, offset, what: local }): FileDamage => {
     const what = withHostFolders(String(local), found);
-    const line = {
-      file: nameOf(name),
-      line: null,
-      text: offset === null ? what : `at byte ${offset}: ${what}`,
-    };
-    return { kind: 'damage', file, label, name, evidence: line };
+    const text = offset === null ? what : `at byte ${offset}: ${what}`;
+    return { kind: 'damage', file, label, name, evidence: { file: nameOf(name), line: null, text } };
   });
   return { data, damage };
 }

@@ -49,10 +49,11 @@ import {
   type Source,
   TooMuchInput,
 } from '#zookeeper-files/input/input-files.ts';
-import { compareData, protocolFactsOf } from './compare-data.ts';
+import { compareData } from './compare-data.ts';
 import { DataFolders, isDataFile } from './data-folders.ts';
 import { readEarlierEvidence } from './earlier-evidence.ts';
 import { recoveryPreviewer } from './preview-recovery.ts';
+import { protocolFactsOf } from './protocol-facts.ts';
 
 export interface DiagnosisOptions extends DecisionOptions {
   /** Earlier copies of the data, whose transactions the servers must hold. */
@@ -127,7 +128,13 @@ export async function examinePaths(
       return fail(diagnosisErrors.noEarlierData());
     const copies = dataFolders.copies();
     const isOneEnsemble = options.isOneEnsemble ?? options.engineFolder !== undefined;
-    const provenance = await compareData(copies, earlier, evidence, { onProgress, isOneEnsemble });
+    const facts = protocolFactsOf(copies, earlier, options);
+    const provenance = await compareData(copies, earlier, evidence, {
+      ...options,
+      facts,
+      onProgress,
+      isOneEnsemble,
+    });
     evidence.discrepancies.push(...markDiscarded(evidence.discrepancies.splice(0), options.confirm ?? []));
     // An upload is named by the files that the user chose.
     const named =
@@ -142,7 +149,7 @@ export async function examinePaths(
       ...provenance,
       previewer:
         isRepeatable && !options.isCheck
-          ? recoveryPreviewer(earlier.paths, relativeTo, protocolFactsOf(copies, earlier), {
+          ? recoveryPreviewer(earlier.paths, relativeTo, facts, {
               temporaryFolder: join(temporary, 'recovery'),
               onProgress,
             })

@@ -74,7 +74,7 @@ describe('deletions that the quorum lacks', () => {
     [
       'their session was committed and the quorum is idle',
       collected([...serving(disk(2)), crashed]),
-      'restore discard',
+      'import restore discard',
     ],
     ['their leader outlasted its limits', slow, 'import discard'],
     [
@@ -82,7 +82,11 @@ describe('deletions that the quorum lacks', () => {
       collected([...serving({ ...onlySnapshot, ...log(next) }), crashed]),
       'import discard',
     ],
-    ['an idle quorum has lost its logs', collected([...serving(onlySnapshot), crashed]), 'restore discard'],
+    [
+      'an idle quorum has lost its logs',
+      collected([...serving(onlySnapshot), crashed]),
+      'import restore discard',
+    ],
   ])('need a choice if %s', async (_name, evidence, kinds) => {
     const diagnosis = await diagnoseFiles(evidence);
     expect([outline(diagnosis), diagnosis.plan?.choices?.map(({ kind }) => kind).join(' ')]).toEqual([
@@ -180,14 +184,15 @@ describe('the last transactions of a leader, if a voter may have lost them', () 
     );
   });
 
-  it('are not questioned once the old leader has rejoined', async () => {
+  it('need a choice also after the old leader has rejoined', async () => {
     const rejoined = { files: { ...crashed.files, ...laterDisk }, mode: 'follower' } as const;
     const evidence = collected([
       { files: elected, mode: 'leader' },
       { files: laterDisk, mode: 'follower' },
       rejoined,
     ]);
-    expect((await diagnoseFiles(evidence, { verify: [writeEvidence(evidence)] })).isVerified).toBe(true);
+    const { isVerified, plan } = await diagnoseFiles(evidence, { verify: [writeEvidence(evidence)] });
+    expect([isVerified, plan?.choices?.map(({ kind }) => kind)]).toEqual([false, ['import', 'discard']]);
   });
 
   it('need the files of every voter', async () => {

@@ -2,37 +2,35 @@
 import type { IndexRange } from '#api/history/log.ts';
 import { clipRanges, countIndexes, epochZxids, includesIndex } from '#api/history/log-ranges.ts';
 import { escapeControls } from '#base/command-text.ts';
-import { hex, zxid as toZxid } from '#base/ids.ts';
+import { hex } from '#base/ids.ts';
 import { ancestorsOf, rootPath } from '#base/path.ts';
 import { withFileContext } from '#control/jobs/unusable-file.ts';
 import { readRange } from '#engine/runtime/text-file.ts';
 import { compareTrees, hasSameData, resolveInSubtree } from '#engine/store/merge/compare-trees.ts';
-import { endIdOf } from '#features/production/outage/repair-plan/losses.ts';
 import { pathList } from '#features/production/outage/repair-plan/names.ts';
 import type { Discrepancy } from '#features/production/outage/repair-plan/situation.ts';
 import type { Comparison } from '#features/shared/copies/compare-copies.ts';
 import { otherBranches } from '#features/shared/copies/export-branch.ts';
-import { mustBeKept, type ProtocolFacts } from '#features/shared/copies/find-uncommitted.ts';
+import { mustBeKept } from '#features/shared/copies/find-uncommitted.ts';
+import { lastPartOf } from '#features/shared/copies/last-part.ts';
 import { allZxids, readRuns } from '#features/shared/copies/read-runs.ts';
-import { rebuildTree } from '#features/shared/copies/rebuild-tree.ts';
 import { branchOf } from '#features/shared/copies/relate-histories.ts';
-import { historyLetter, lastPartOf } from '#features/shared/copies/select-state.ts';
+import { historyLetter } from '#features/shared/copies/select-state.ts';
+import type { ProtocolFacts } from '#features/shared/copies/server-facts.ts';
 import { copiesOf, type History, rangesOfRuns } from '#features/shared/copies/trace-history.ts';
 import { readBundle } from '#features/shared/tree-files/worker/read-bundle.ts';
 import { planMessages as messages } from '#i18n/messages/plan.en.ts';
-import { finishReplay } from '#zookeeper-files/format/txn-replay.ts';
 import type { Copy } from '#zookeeper-files/input/group-copies.ts';
+import { endOf, ephemeralsIn, isProvenBranch } from './branches.ts';
 import type { EarlierEvidence } from './earlier-evidence.ts';
-import { hasLoggedWrites, supersededHistories } from './superseded-histories.ts';
 
-/** Without `reference`, the copy of a serving server, they are compared with the tree that a recovery would give. */
+/** `comparison` has the tree of `reference`, the copy of a serving server, or else that which a recovery would give. */
 export async function findDiscrepancies(
-  compared: Comparison,
+  comparison: Comparison,
   earlier: EarlierEvidence,
   reference: Copy | undefined,
   facts: ProtocolFacts,
 ): Promise<readonly Discrepancy[]> {
-  const comparison = await fromViewOf(reference, compared);
   const served = earlier.served
     .filter(
       ({ zxid }) =>
@@ -50,16 +48,6 @@ export async function findDiscrepancies(
   for (const file of earlier.exports)
     found.push(...(await withFileContext(file, () => compareExport(comparison, file, branches.paths))));
   return found;
-}
-
-async function fromViewOf(copy: Copy | undefined, comparison: Comparison): Promise<Comparison> {
-  const { scan, histories, main: recommended } = comparison;
-  const main = (copy && lastPartOf(copy, [recommended, ...histories])?.history) ?? recommended;
-  if (main === recommended) return comparison;
-  const target = main.head.last;
-  const tree = await rebuildTree(scan, main, target);
-  finishReplay(tree.imported, toZxid(target));
-  return { ...comparison, main, tree, target };
 }
 
 /** The paths that clients have deleted after that zxid and that time. */
@@ -85,12 +73,11 @@ async function compareBranches(comparison: Comparison, { copies }: EarlierEviden
   );
   const found: Discrepancy[] = [];
   const compared = new Set<string>();
-  const superseded = supersededHistories(comparison);
   for await (const { history: letter, last: zxid, paths } of otherBranches(comparison)) {
     const history = histories.find((_, index) => historyLetter(index) === letter);
     if (history === undefined || !mustBeKept(history, comparison, facts)) continue;
-    if (superseded.includes(history) && !hasLoggedWrites(history, comparison)) continue;
-    const { parts, common } = branchOf(history, main);
+    if (!isProvenBranch(history, comparison)) continue;
+    const { parts, common, runs } = branchOf(history, main);
     for (const path of Object.values(paths).flat()) compared.add(path);
     if (!parts.flatMap(copiesOf).some((copy) => copies.includes(copy))) continue;
     const deleted = deletedAfter(main, common, knownUntilMs);
@@ -100,11 +87,11 @@ async function compareBranches(comparison: Comparison, { copies }: EarlierEviden
       ['znodes', messages.znodesMissing, [...paths.added.filter((path) => !isLater(path)), ...paths.changed]],
       ['znodes', messages.deletionsUndone, paths.deleted],
       ['conflicts', messages.conflictsKept, paths.changedInBoth.filter((path) => !isLater(path))],
+      ['conflicts', messages.ephemeralsMissing, ephemeralsIn(runs, { ...allZxids, from: common + 1 })],
       ['superseded', messages.superseded, paths.changedInBoth.filter(isLater)],
     ] as const;
     for (const [kind, text, list] of lists)
-      if (list.length > 0)
-        found.push({ kind, zxid, endId: endIdOf(zxid, history.head.lastTimeMs), what: text(pathList(list)) });
+      if (list.length > 0) found.push({ kind, zxid, endId: endOf(history), what: text(pathList(list)) });
   }
   return { found, paths: compared };
 }

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import {
   collected,
   epochs,
@@ -73,4 +73,39 @@ it.each([
 it('says what is known about the origin of a backup for empty disks', async () => {
   const { plan } = await diagnoseFiles(collected([{}, {}, {}]), { verify: [backup()] });
   expect(String(plan?.summary)).toMatch(/cannot show that .*snapshot\.200000001 belongs.*--confirm/);
+});
+
+describe('a disk that shares no transaction with the others', () => {
+  const purged = (epoch: number, count: number, fromMs: number) => {
+    const txnAt = (index: number) => create(epoch * first + 100 + index, index, fromMs + index);
+    const all = Array.from({ length: count }, (_, index) => txnAt(index + 1));
+    return {
+      ...snapshot(epoch * first + 100 + count, ...all),
+      ...log(txnAt(count), txnAt(count + 1)),
+      ...epochs(String(epoch), String(epoch)),
+    };
+  };
+  const [production, staging] = [purged(1, 3, 5_000), purged(7, 9, 100)];
+  const stopped = collected([{ files: staging }, { files: production }, { files: production }]);
+
+  it('is named as foreign, and the first offer is to leave it out', async () => {
+    const { plan } = await diagnoseFiles(stopped);
+    expect(plan).toMatchObject({ kind: 'blocked', steps: [] });
+    expect(String(plan?.summary)).toMatch(/^The disk of zk-1 is foreign.*Leave it out: add `--without 1`/);
+    expect(String(plan?.summary)).not.toContain('import');
+    expect(outline(await diagnoseFiles(stopped, { without: [1] }))).toBe('repair: start2 start3 verify');
+  });
+
+  it('cannot be left out while its server runs', async () => {
+    const evidence = { ...stopped, 'zk-1/result.txt': '# muster collect\nprocess=running\ndata=complete\n' };
+    const { plan } = await diagnoseFiles(evidence, { without: [1] });
+    expect([plan?.steps, String(plan?.summary)]).toEqual([[], expect.stringContaining('First stop zk-1')]);
+  });
+
+  it('is compared only after a person has confirmed that it belongs, and then needs a choice', async () => {
+    const [id = ''] = /disk-\w+/.exec(String((await diagnoseFiles(stopped)).plan?.summary)) ?? [];
+    const { plan } = await diagnoseFiles(stopped, { confirm: [id] });
+    expect(String(plan?.summary)).toContain('The histories share no transaction');
+    expect(plan?.confirm).toMatch(/^[0-9a-f]{12}$/);
+  });
 });

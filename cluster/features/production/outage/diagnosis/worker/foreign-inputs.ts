@@ -2,24 +2,29 @@
 
 import { escapeControls } from '#base/command-text.ts';
 import { parseServerSetting, type ServerSetting } from '#base/server-setting.ts';
+import type { Evidence } from '#features/production/outage/diagnosis/input/evidence.ts';
 import type { Participant } from '#features/production/outage/diagnosis/servers/ensemble.ts';
 import { localDataFolderOf } from '#features/production/outage/diagnosis/servers/local-data-folder.ts';
 import { normalName } from '#features/production/outage/diagnosis/servers/owners.ts';
-import { statusOf } from '#features/production/outage/diagnosis/servers/queries.ts';
+import { hasResponded, statusOf } from '#features/production/outage/diagnosis/servers/queries.ts';
+import { collected } from '#features/production/outage/diagnosis/servers/running-state.ts';
 import { linesOf, shareAddress } from '#features/production/outage/diagnosis/servers/server-list.ts';
+import { ownDiskIdOf } from '#features/production/outage/repair-plan/losses.ts';
 import type { RepairSituation, UnprovenCopy } from '#features/production/outage/repair-plan/situation.ts';
 import type { Comparison } from '#features/shared/copies/compare-copies.ts';
 import { applyRules, type Facts, type Rule } from '#features/shared/copies/history-rules.ts';
 import { serverLinesOf } from '#features/shared/copies/relate-histories.ts';
 import { loadSnapshot, type Scan } from '#features/shared/copies/scan-copies.ts';
+import type { ProtocolFacts } from '#features/shared/copies/server-facts.ts';
 import { SharedHistory } from '#features/shared/copies/shared-history.ts';
 import { readBackupHeader } from '#features/shared/tree-files/backup-format.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { planMessages as messages } from '#i18n/messages/plan.en.ts';
 import type { Copy } from '#zookeeper-files/input/group-copies.ts';
 import type { FoundCopy } from './data-folders.ts';
+import { differenceFinder } from './differences.ts';
 
-export type Provenance = Pick<RepairSituation, 'foreign' | 'unproven'>;
+export type Provenance = Pick<RepairSituation, 'foreign' | 'foreignDisks' | 'unproven'>;
 
 /** Whether `copy` lacks transactions that `other` has. */
 type Lacks = (copy: Copy, other: Copy) => boolean;
@@ -39,33 +44,48 @@ interface Inputs {
   readonly servers: readonly ServerCopy[];
   readonly history: SharedHistory;
   readonly lacks: Lacks;
+  /** The copies whose snapshot lists only other servers. It is empty if all servers share a history. */
+  readonly listingOthers: readonly Copy[];
 }
 
 /**
  * The server with which the others are compared: one of the largest group that lists the same addresses. Three members
- * thus outweigh an unrelated standalone server with more data. Among equals, shared history and then the role decide.
+ * thus outweigh an unrelated standalone server with more data. Among equals, the list in the data, shared
+ * history and then the role decide.
  */
-function chooseReference({ servers, history }: Inputs): ServerCopy | undefined {
+function chooseReference({ servers, history, listingOthers }: Inputs): ServerCopy | undefined {
   const peers = (found: ServerCopy) => servers.filter((it) => arePeers(it, found)).length;
   const relatives = ({ copy }: ServerCopy) => history.relatedTo([copy]).size;
   const leads = ({ server }: ServerCopy) => Number(statusOf(server)?.mode === 'leader');
+  const listsOthers = ({ copy }: ServerCopy) => Number(listingOthers.includes(copy));
   return servers.toSorted(
-    (a, b) => peers(b) - peers(a) || relatives(b) - relatives(a) || leads(b) - leads(a),
+    (a, b) =>
+      peers(b) - peers(a) ||
+      listsOthers(a) - listsOthers(b) ||
+      relatives(b) - relatives(a) ||
+      leads(b) - leads(a),
   )[0];
 }
 
 const areDiverged = (a: Copy, b: Copy, { lacks }: Inputs) => lacks(a, b) && lacks(b, a);
 
 /**
- * Whether a server with the right configuration has foreign data. For example, the volume of another ensemble was
- * attached to its host.
+ * Judges the data of a server with the right configuration. `foreign`: the volume of another ensemble was attached to
+ * its host. `unrelated`: that may be so, but one side may also have lost its data and begun another history.
  */
-function hasForeignData(copy: Copy, reference: Copy, inputs: Inputs): boolean {
-  const { history } = inputs;
-  if (history.relatedTo([reference]).has(copy)) return false;
+function judgeDisk(copy: Copy, reference: Copy, inputs: Inputs): 'own' | 'foreign' | 'unrelated' {
+  const { history, listingOthers, servers } = inputs;
+  const related = history.relatedTo([reference]);
+  if (related.has(copy)) return 'own';
   // A follower that was down for long also shares nothing, once the others have purged their logs.
-  const showsOtherHistory = areDiverged(copy, reference, inputs) || [copy, reference].every(history.isWhole);
-  return showsOtherHistory && history.overlap(copy, reference);
+  if (!areDiverged(copy, reference, inputs) && ![copy, reference].every(history.isWhole)) return 'own';
+  if (history.overlap(copy, reference)) return 'foreign';
+  if (!history.hasWrites(copy) || !history.hasWrites(reference)) return 'own';
+  if (listingOthers.includes(copy) && !listingOthers.includes(reference)) return 'unrelated';
+  // Servers 1 and 2 have come back with blank volumes, and only server 3 has the earlier data. The plan says so.
+  if (history.isWhole(reference) && history.endsBefore(copy, reference)) return 'own';
+  const count = (copies: ReadonlySet<Copy>) => servers.filter((it) => copies.has(it.copy)).length;
+  return count(history.relatedTo([copy])) < count(related) ? 'unrelated' : 'own';
 }
 
 /** Whether a server belongs to the ensemble although its list has no address in common with that of the reference. */
@@ -88,21 +108,56 @@ function belongsWithoutList(
   return isNamed && !history.hasWrites(copy);
 }
 
-function foreignServers(inputs: Inputs): readonly DisplayText[] {
+export const isStopped = (server: Participant, evidence: Pick<Evidence, 'isStopped'>): boolean =>
+  !hasResponded(server) && (evidence.isStopped || collected(server, 'process') === 'stopped');
+
+function foreignServers(inputs: Inputs, confirmed: readonly string[]): Omit<Provenance, 'unproven'> {
   const reference = chooseReference(inputs);
-  if (reference === undefined) return [];
+  if (reference === undefined) return { foreign: [] };
   const members = inputs.servers.filter((it) => it === reference || arePeers(it, reference));
-  return inputs.servers.flatMap((found) => {
+  const verdicts = inputs.servers.map((found) => {
     const { server, copy } = found;
-    const names = { server: escapeControls(server.name), other: escapeControls(reference.server.name) };
     // An image generates its configuration only while it runs.
     const hasUnknownList = server.listed === null || reference.server.listed === null;
     if (members.includes(found) || hasUnknownList)
-      return hasForeignData(copy, reference.copy, inputs) ? messages.foreignData(names) : [];
-    if (belongsWithoutList(found, reference, members, inputs)) return [];
+      return { ...found, kind: judgeDisk(copy, reference.copy, inputs) };
+    if (belongsWithoutList(found, reference, members, inputs)) return { ...found, kind: 'own' } as const;
     const areStandalone = [server, reference.server].every((it) => linesOf(it).length === 0);
-    return (areStandalone ? messages.foreignStandalone : messages.foreignServer)(names);
+    return { ...found, kind: areStandalone ? 'standalone' : 'server' } as const;
   });
+  const unrelated = verdicts.filter(({ kind }) => kind === 'unrelated');
+  const ownId = ownDiskIdOf(Math.min(...unrelated.map(({ copy }) => inputs.history.startOf(copy))));
+  const rejected = verdicts.flatMap(({ server, kind }) =>
+    kind === 'own' || (kind === 'unrelated' && confirmed.includes(ownId)) ? [] : { server, kind },
+  );
+  const texts = {
+    foreign: messages.foreignDisk,
+    unrelated: messages.unrelatedDisk,
+    standalone: messages.foreignStandalone,
+    server: messages.foreignServer,
+  };
+  const other = escapeControls(reference.server.name);
+  const ids = rejected.flatMap(({ server, kind }) =>
+    kind === 'foreign' || kind === 'unrelated' ? (server.id ?? []) : [],
+  );
+  const mayBeOwn = rejected.every(({ kind }) => kind === 'unrelated');
+  return {
+    foreign: rejected.map(({ server, kind }) => texts[kind]({ server: escapeControls(server.name), other })),
+    ...(ids.length > 0 &&
+      ids.length === rejected.length && { foreignDisks: { ids, ownId: mayBeOwn ? ownId : undefined } }),
+  };
+}
+
+async function findListingOthers(servers: readonly ServerCopy[], history: SharedHistory, scan: Scan) {
+  const written = servers.filter(({ copy }) => history.hasWrites(copy));
+  const related = history.relatedTo(written.slice(0, 1).map(({ copy }) => copy));
+  const copies: Copy[] = [];
+  for (const { copy } of written.every((it) => related.has(it.copy)) ? [] : written) {
+    const lines = await storedLines(scan, copy);
+    if (lines.length > 0 && !servers.some(({ server }) => shareAddress(lines, linesOf(server))))
+      copies.push(copy);
+  }
+  return copies;
 }
 
 /** The server list in the newest snapshot of a copy. It is empty before release 3.5. */
@@ -176,20 +231,30 @@ const earlierRules: readonly Rule<EarlierFact, 'own' | 'unproven' | 'foreign'>[]
   { when: {}, verdict: 'foreign', reason: 'Nothing connects it with the servers.' },
 ];
 
+interface Compared {
+  readonly current: readonly FoundCopy[];
+  readonly earlier: readonly Copy[];
+  readonly comparison: Comparison;
+}
+
 /** Throws `Refusal`, `UnusableFile` and system errors. */
 export async function findProvenance(
-  current: readonly FoundCopy[],
-  earlier: readonly Copy[],
-  { scan }: Comparison,
-  lacks: Lacks,
+  { current, earlier, comparison }: Compared,
+  facts: ProtocolFacts,
+  { confirm = [] }: { readonly confirm?: readonly string[] | undefined },
 ): Promise<Provenance> {
+  const { scan } = comparison;
   const history = new SharedHistory(scan);
+  const missingFrom = differenceFinder(comparison, facts, []);
+  const lacks: Lacks = (copy, other) => missingFrom(copy, other).transactions > 0;
   const servers = current.filter(
     (it): it is ServerCopy => it.server !== undefined && it.copy.data.kind !== 'unknown',
   );
-  const foreign = [...foreignServers({ servers, history, lacks })];
+  const listingOthers = await findListingOthers(servers, history, scan);
+  const ofServers = foreignServers({ servers, history, lacks, listingOthers }, confirm);
   const unproven: UnprovenCopy[] = [];
-  if (foreign.length > 0) return { foreign, unproven };
+  if (ofServers.foreign.length > 0) return { ...ofServers, unproven };
+  const foreign: DisplayText[] = [];
   const disks = servers.map(({ copy }) => copy).filter(history.hasWrites);
   const related = history.relatedTo(servers.map(({ copy }) => copy));
   const named: Copy[] = [];

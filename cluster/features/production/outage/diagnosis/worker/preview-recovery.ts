@@ -9,10 +9,11 @@ import { endIdOf, shortId } from '#features/production/outage/repair-plan/losses
 import type { OtherHistory } from '#features/production/outage/repair-plan/situation.ts';
 import { type Comparison, compareCopies } from '#features/shared/copies/compare-copies.ts';
 import { exportName, otherBranches } from '#features/shared/copies/export-branch.ts';
-import { mustBeKept, type ProtocolFacts } from '#features/shared/copies/find-uncommitted.ts';
+import { mustBeKept } from '#features/shared/copies/find-uncommitted.ts';
 import { findRestrictions } from '#features/shared/copies/import-permissions.ts';
 import { scanPaths } from '#features/shared/copies/scan-copies.ts';
 import { historyLetter } from '#features/shared/copies/select-state.ts';
+import type { ProtocolFacts } from '#features/shared/copies/server-facts.ts';
 import type { CollectOptions } from '#zookeeper-files/input/collect-files.ts';
 
 export function recoveryPreviewer(

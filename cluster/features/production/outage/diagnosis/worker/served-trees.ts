@@ -79,7 +79,8 @@ export async function divergentCopies(
   const usable = usableBases(main, target);
   const bases = serving.flatMap((copy) => usable.find((base) => base?.copy === copy) ?? []);
   const hasDigest = tree.digest === 'matches' || tree.digest === 'differs';
-  if (hasDigest || bases.length < 2 || histories.length > 1 || tree.gaps.length > 0) return new Map();
+  const hasOtherHistory = histories.slice(1).some(({ enteredBy }) => !enteredBy);
+  if (hasDigest || bases.length < 2 || hasOtherHistory || tree.gaps.length > 0) return new Map();
   const groups: { readonly replay: Replay; readonly copies: Copy[] }[] = [];
   for (const base of bases) {
     const replay = await replayHistory(scan, main, base, target);

@@ -17,6 +17,7 @@ import {
   type RecoveryEnvironment,
   RecoveryRun,
 } from '#features/production/outage/incident/recovery-run.ts';
+import { withSavedDoubts } from '#features/production/outage/incident/saved-doubts.ts';
 import { withConnection } from '#features/production/outage/incident/use-connection.ts';
 import { probeAccess } from '#features/production/outage/runner/client-access.ts';
 import { testCommit } from '#features/production/outage/runner/commit-test.ts';
@@ -104,7 +105,10 @@ export function runOnHosts(
     probeAccess: (member) => probeAccess({ ...session, host: namedHost(member, hosts), site: member.site }),
     readServedList: (host, site) => readServedList({ ...session, host, site }),
     judgeStarts: (examined) => judgeStarts(session, hosts, examined),
-    examine: withLeftovers(examine, { incident, notify: (text) => showNotice(session, text) }),
+    examine: withLeftovers(withSavedDoubts(examine, incident), {
+      incident,
+      notify: (text) => showNotice(session, text),
+    }),
     examineCollections,
     runMuster: (words, added) =>
       runMuster(words, { ...session, variables: { ...session.variables, ...added } }),

@@ -6,9 +6,10 @@ import { dataRepairMessages } from '#i18n/messages/data-repair.en.ts';
 import { planMessages as messages } from '#i18n/messages/plan.en.ts';
 import type { Action, Loss, Repair } from '../actions.ts';
 import type { Facts, Quorum } from '../facts.ts';
+import { doubtTexts } from '../left-out.ts';
 import { confirmationId, historyNotes, missingRanges, openDiscrepancies, originTexts } from '../losses.ts';
 import { memberName, memberNames } from '../names.ts';
-import { missingFrom } from '../predicates.ts';
+import { isAheadOnlyInOldFiles, missingFrom } from '../predicates.ts';
 import { copyToRestore } from '../refused-clients.ts';
 import type { Recovery } from '../situation.ts';
 import { repairInQuorum } from './repair-in-quorum.ts';
@@ -24,9 +25,11 @@ interface Option extends Omit<PlanChoice, 'id'> {
 function missingWrites({ source, ahead }: Quorum, facts: Facts): readonly DisplayText[] {
   const own = source?.data.files;
   const counts = ahead.map(({ data: { files } }) => (own && files ? missingFrom(own, files).writes : 0));
-  return ahead.length > 0
-    ? [messages.transactionsMissing({ file: memberNames(ahead), count: Math.max(...counts) })]
-    : openDiscrepancies(facts).map(({ what }) => what);
+  const missing =
+    ahead.length > 0
+      ? [messages.transactionsMissing({ file: memberNames(ahead), count: Math.max(...counts) })]
+      : openDiscrepancies(facts).map(({ what }) => what);
+  return [...missing, ...doubtTexts(facts)];
 }
 
 /** Adds that clients remain refused, for the choices that keep the quorum's zxids. */
@@ -54,7 +57,9 @@ function importOption({ leader }: Quorum, recovery: Recovery, facts: Facts): Opt
 function discardOption(quorum: Quorum, facts: Facts): Option {
   const { merge } = facts;
   const holders = [
-    ...quorum.ahead.flatMap(({ data }) => data.files ?? []),
+    // The end of a server that has rejoined is that of the quorum, and moves with every write.
+    ...quorum.ahead.flatMap((it) => (isAheadOnlyInOldFiles(it) ? [] : (it.data.files ?? []))),
+    ...quorum.ahead.flatMap(({ data }) => data.files?.branches?.filter(({ doubt }) => doubt !== null) ?? []),
     ...openDiscrepancies(facts),
     ...(merge?.branches ?? []),
   ];
@@ -85,8 +90,12 @@ function listOptions(quorum: Quorum, facts: Facts): readonly [Option, ...Option[
   const discard = discardOption(quorum, facts);
   if (merge === null) return [restore, discard];
   const imports = importOption(quorum, merge, facts);
-  if (copyToRestore(facts) !== undefined)
-    return merge.branches.length === 0 ? [restore, discard] : [restore, imports, discard];
+  const refusesClients = copyToRestore(facts) !== undefined;
+  if (merge.branches.length === 0) return refusesClients ? [restore, discard] : [discard, restore];
+  if (refusesClients) return [restore, imports, discard];
+  // An idle quorum has no transaction that a restore would give up.
+  const isIdle = merge.histories.some(({ id, isCandidate }) => id === merge.plan.history && !isCandidate);
+  if (isIdle) return [imports, restore, discard];
   // Servers that came back with blank volumes have a tree of their own, which usually has far less than the old one.
   const hasStartedEmpty = merge.histories.some(
     ({ id, commonZxid }) => id === merge.plan.history && commonZxid === '0',
@@ -99,9 +108,12 @@ export function chooseInQuorum(quorum: Quorum, facts: Facts): Repair {
   const { merge, confirmed } = facts;
   const rest = repairInQuorum(quorum, facts);
   const actionsOf = ({ before, after }: Option) => [...before, ...rest.actions, ...after];
-  // The other histories differ only in sessions and ephemeral znodes, so the import changes nothing.
   const hasNothingToImport = merge?.branches.length === 0;
-  if (hasNothingToImport && copyToRestore(facts) === undefined)
+  const losesEphemerals = quorum.ahead.some(({ data }) =>
+    data.files?.branches?.some(({ doubt, lacksChanges }) => doubt !== null && lacksChanges),
+  );
+  // The other histories differ only in sessions, so the import changes nothing.
+  if (hasNothingToImport && !losesEphemerals && copyToRestore(facts) === undefined)
     return { ...rest, actions: actionsOf(importOption(quorum, merge, facts)) };
   const options = listOptions(quorum, facts);
   const choices = options.map(({ loss: { id }, before: _before, after: _after, ...choice }) => ({

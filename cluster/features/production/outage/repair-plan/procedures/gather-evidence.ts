@@ -52,6 +52,31 @@ export function askForData(unknown: readonly Member[], situation: RepairSituatio
   );
 }
 
+/** The first offer for a foreign disk is to go on without its server. */
+export function refuseForeignInput(facts: Facts): Repair {
+  const { foreign, foreignDisks: { ids = [], ownId } = {}, members, omitted } = facts;
+  const refusal = { kind: 'blocked', reasons: foreign, actions: [] } as const;
+  if (ids.length === 0) return refusal;
+  const isForeign = ({ id }: Member) => ids.includes(id ?? -1);
+  const running = [...members, ...omitted].filter((it) => isForeign(it) && it.state !== 'stopped');
+  const without = [...new Set([...omitted.flatMap(({ id }) => id ?? []), ...ids])];
+  const canOmit = formsQuorum(
+    members.filter((it) => !isForeign(it)),
+    facts,
+  );
+  const reasons = [
+    ...foreign,
+    ...(running.length > 0 ? [messages.stopForeignServer({ servers: memberNames(running) })] : []),
+    canOmit ? messages.leaveDiskOut({ ids: without.join(',') }) : messages.moveDiskAside,
+  ];
+  return {
+    ...refusal,
+    reasons,
+    ...(canOmit && { without }),
+    ...(ownId && { loss: { id: ownId, texts: [...reasons, messages.acceptForeignDisk], ranges: [] } }),
+  };
+}
+
 /** Files that are still being written cannot be combined. */
 export function stopAll(
   { members, leaders, stopLoss, recovery, confirmed }: Facts,

@@ -1,12 +1,21 @@
 /** Forms a quorum when none is serving: around a server that has everything, or from the files of all. */
 import { assert } from '#base/assert.ts';
 import type { DisplayText } from '#i18n/message.ts';
+import { dataRepairMessages } from '#i18n/messages/data-repair.en.ts';
 import { planMessages as messages } from '#i18n/messages/plan.en.ts';
 import { type Action, act, type Repair } from '../actions.ts';
 import type { Facts } from '../facts.ts';
 import { emptyMajorityLoss, recoveryLoss } from '../losses.ts';
 import { memberName } from '../names.ts';
-import { formsQuorum, isComplete, isListed, isVoter, losesElection, smallestQuorum } from '../predicates.ts';
+import {
+  formsQuorum,
+  hasProposals,
+  isComplete,
+  isListed,
+  isVoter,
+  losesElection,
+  smallestQuorum,
+} from '../predicates.ts';
 import type { Member } from '../situation.ts';
 import { withoutRepair } from './gather-evidence.ts';
 import {
@@ -111,7 +120,11 @@ export function startComplete(facts: Facts): Repair {
     reasons: [
       members.length === 1
         ? messages.standaloneKeepsData
-        : messages.startFirst({ source: memberName(source) }),
+        : (members.some((it) => hasProposals(it, source))
+            ? dataRepairMessages.startWithout
+            : messages.startFirst)({
+            source: memberName(source),
+          }),
     ],
     actions: [
       ...members.flatMap((member) => (staysRunning(member) ? [] : stopIfNeeded(member, handlingOf(member)))),

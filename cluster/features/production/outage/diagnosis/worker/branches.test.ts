@@ -27,14 +27,19 @@ it('finds no fault after `reconfig` and a rolling restart, although the times of
   expect(await diagnoseAt(fixturePath('reconfigured.tgz'), fixturePath(''))).toMatchObject({ plan: null });
 });
 
-it('makes no repair because of an old snapshot alone', async () => {
+it('offers the writes in an old snapshot, once a quorum serves', async () => {
   const files = rejoined({});
-  expect(
-    (await diagnoseFiles(collected([...serving(current), { files, mode: 'follower' }]))).plan,
-  ).toBeNull();
+  const { plan } = await diagnoseFiles(collected([...serving(current), { files, mode: 'follower' }]));
+  expect(plan?.choices?.map(({ kind }) => kind)).toEqual(['import', 'discard']);
   expect(
     outline(await diagnoseFiles(collected([{ files: current }, { files: current }, { files }]))),
   ).toMatch(/^repair:( start\d){3} verify$/);
+});
+
+it('makes no repair because of an old snapshot, if no log shows where its epoch has ended', async () => {
+  const purged = { ...snapshot(second + 1, shared, later), ...epochs('2', '2') };
+  const evidence = collected([...serving(purged), { files: rejoined({}), mode: 'follower' }]);
+  expect((await diagnoseFiles(evidence)).plan).toBeNull();
 });
 
 it('offers the writes in an old log of a serving member, and stops no server for them', async () => {
