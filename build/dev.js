@@ -36,7 +36,7 @@ const program = join(buildFolders.development, 'node/muster.js');
 const instance = spawn(process.execPath, [program, 'up', ...process.argv.slice(2)], {
   stdio: 'inherit',
   env: {
-    MUSTER_COMMAND: checkoutCommand,
+    MUSTER_COMMAND: checkoutCommand(program),
     ...process.env,
     MUSTER_VITE_PORT: String(port),
     NODE_OPTIONS: `${process.env['NODE_OPTIONS'] ?? ''} --enable-source-maps`,

@@ -238,7 +238,7 @@ describe('npm package from a clean clone', { tags: ['exhaustive'], timeout: 600_
     writeFileSync(join(project, 'package.json'), '{}');
     await run(project, 'npm', 'install', `git+${pathToFileURL(clone)}`);
     const muster = launcher(['npx', '--no-install', 'muster'], {}, project);
-    expect(await muster.outputOf('status')).toContain('`npx --no-install muster up');
+    expect(await muster.outputOf('status')).toMatch(/`node \S*project\/node_modules\/\S*muster\S* up/);
     await expectWorking(muster);
   });
 

@@ -4,8 +4,15 @@ import { delimiter, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { make, repositoryRoot } from './make.js';
 
-/** The command that messages suggest instead of `muster` in a source checkout. */
-export const checkoutCommand = 'npm run -s muster --';
+/**
+ * The command that messages suggest instead of `muster` in a source checkout. `npm run -s` would fail without a word
+ * in another folder.
+ * @param {string} program
+ */
+export function checkoutCommand(program = join(repositoryRoot, 'dist/node/muster.js')) {
+  if (/^[\w.:/-]+$/.test(program)) return `node ${program}`;
+  return process.platform === 'win32' ? `node "${program}"` : `node '${program.replaceAll("'", "'\\''")}'`;
+}
 
 /**
  * Runs the program in this process, so that signals and the exit code need no forwarding.
@@ -21,7 +28,7 @@ export async function run(name, args) {
   const program = join(repositoryRoot, 'dist/node', `${name}.js`);
   if (!existsSync(program)) throw new Error(`unknown program: cluster/bin/${name}.ts does not exist`);
   if (name === 'muster') returnToCaller(args, process.env);
-  process.env['MUSTER_COMMAND'] ??= checkoutCommand;
+  process.env['MUSTER_COMMAND'] ??= checkoutCommand();
   process.argv = [process.execPath, program, ...args];
   await import(pathToFileURL(program).href);
 }
@@ -44,7 +51,6 @@ function returnToCaller(args, env) {
   }
   process.chdir(folder);
   env['PWD'] = folder;
-  env['MUSTER_COMMAND'] ??= `npm --prefix "${resolve(repositoryRoot)}" run -s muster --`;
   if (args[0] !== 'test') return;
   const ownPrograms = join(repositoryRoot, 'node_modules', '.bin');
   env['PATH'] = env['PATH']

@@ -59,7 +59,7 @@ async function runApp(electron, args) {
   // Electron takes the app's name from package.json only when it is given a folder.
   const child = spawn(electron, [repositoryRoot, ...args], {
     stdio: ['inherit', 'inherit', 'pipe'],
-    env: { MUSTER_COMMAND: checkoutCommand, ...env, MUSTER_STARTED_MARKER: startedMarker },
+    env: { MUSTER_COMMAND: checkoutCommand(), ...env, MUSTER_STARTED_MARKER: startedMarker },
   });
   app = child;
   /** @type {string[]} */

@@ -81,7 +81,7 @@ async function main(options: Arguments): Promise<number> {
   const historyFile = join(folder, 'ensemble/workload/history.jsonl');
   process.stderr.write(
     `An invariant was violated. Files are kept in ${folder}\n` +
-      `Check the history: npm run -s muster -- check ${historyFile} --model znode\n` +
+      `Check the history: npm run muster -- check ${historyFile} --model znode\n` +
       `Repeat the faults: npm run chaos -- --minutes ${options.minutes} --members ${options.members} --seed ${seed}\n`,
   );
   return 1;

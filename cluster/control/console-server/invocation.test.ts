@@ -36,9 +36,9 @@ it.each(['.', 'node_modules/.bin'])('uses the bare name when npm wrote muster.cm
   expect(musterCommand({ env: { PATH: folder }, script })).toBe('muster');
 });
 
-it('uses npx for a local installation that only npm has put on PATH', () => {
+it('names the script of a local installation that only npm has put on PATH', () => {
   const env = { PATH: join(project, 'node_modules/.bin'), npm_config_local_prefix: project };
-  expect(musterCommand({ env, script })).toBe('npx --no-install muster');
+  expect(musterCommand({ env, script })).toBe(`node ${quoteArgument(script)}`);
 });
 
 it('uses the wrapper, the link or the relative path that the user ran', { tags: ['posix'] }, () => {

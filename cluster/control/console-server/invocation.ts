@@ -9,7 +9,7 @@ export interface Invocation {
   readonly script: string;
 }
 
-/** `MUSTER_COMMAND` takes precedence; the npm scripts and the desktop app set it. */
+/** The result works in every folder. `MUSTER_COMMAND` takes precedence; the npm scripts and the desktop app set it. */
 export function musterCommand(
   { env, script }: Invocation = { env: process.env, script: process.argv[1] ?? '' },
 ): string {
@@ -21,11 +21,7 @@ export function musterCommand(
     isWrapperOf(join(folder, 'muster'), script) ||
     (existsSync(join(folder, 'muster.cmd')) &&
       ['node_modules', '..'].some((modules) => isSameFile(join(folder, modules, program), script)));
-  if (searchPath(env).some(leadsHere)) return 'muster';
-  const project = env['npm_config_local_prefix'];
-  const isLocal = project !== undefined && isSameFile(join(project, 'node_modules', program), script);
-  // Without --no-install, npx would download an unrelated package when run in another folder.
-  return isLocal ? 'npx --no-install muster' : `node ${quoteArgument(script)}`;
+  return searchPath(env).some(leadsHere) ? 'muster' : `node ${quoteArgument(script)}`;
 }
 
 /** For a command that is run next in the same shell, where a link or a relative path also works. */

@@ -25,10 +25,14 @@ export function collectCommand(site: Site, stem: string): string | null {
   if (shell === null) return null;
   const archive = `${stem}.tar.gz`;
   const direct = `${saveOutput === undefined ? '' : `${saveOutput(stem)}; `}${collect} | ${shell} > ${archive}`;
+  const isWhole = `tar -tf ${archive} 2>/dev/null | grep -q /result.txt`;
   // An archive with its last entry has failed for a reason that a second container does not remove.
-  return helperShell === undefined
-    ? direct
-    : `${direct} 2>/dev/null || { ! tar -tf ${archive} 2>/dev/null | grep -q /result.txt && { ${collect} | ${helperShell} > ${archive}; }; }`;
+  const attempts =
+    helperShell === undefined
+      ? direct
+      : `${direct} 2>/dev/null || { ! ${isWhole} && { ${collect} | ${helperShell} > ${archive}; }; }`;
+  // A pipe has the exit code of its last command, and a shell that gets no script succeeds.
+  return `${attempts} && { ${isWhole} || { echo ${archive} is empty or incomplete. >&2; false; }; }`;
 }
 
 export interface EndingContext {

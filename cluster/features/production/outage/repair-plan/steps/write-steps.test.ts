@@ -41,7 +41,7 @@ const recovered = 'recovered-1000-abc/version-2/snapshot.3e800000000';
 /** The container of this `docker` shares all files with the test, and runs while the file `running` exists. */
 const standIns = {
   sleep: '',
-  muster: `case $* in collect*) echo 'echo archive';; recover*) touch other.jsonl;; *--check) [ -e imported ];; esac`,
+  muster: `case $* in collect*) [ -e silent ] || echo 'tar -cf - bin/result.txt';; recover*) touch other.jsonl;; *--check) [ -e imported ];; esac`,
   docker: `case $* in
     exec*) [ -e running ] || exit 1; [ "$2" != -i ] || shift; shift 2; exec "$@";;
     run*) until [ "$1" = --entrypoint ]; do shift; done; shift 3; exec sh "$@";;
@@ -60,7 +60,7 @@ function host(kinds: string, sketch: Sketch = {}, site: Partial<Site> = {}, peer
     [`${data}/myid`]: '1\n',
     [recovered]: 'tree',
     'recovered-1000-abc/checksum': `${checksumOfText('10001000tree')}\n`,
-    'bin/empty': '',
+    'bin/result.txt': '',
   });
   const at = (path: string) => join(root, path);
   const folderSettings = [`dataDir=${at(data)}`, `dataLogDir=${at('logs')}`];
@@ -265,6 +265,13 @@ describe('a step on a server', { tags: ['posix'] }, () => {
       ]);
     },
   );
+
+  it.each(['script', 'docker'] as const)('with %s, fails aloud if a copy is empty', async (supervisor) => {
+    const { at, run } = host('copy', {}, { supervisor });
+    writeFileSync(at('silent'), '');
+    expect(await run('copy')).toBe('1 before-next-zk-1.part.tar.gz is empty or incomplete.');
+    expect(existsSync(at('before-next-zk-1.tar.gz'))).toBe(false);
+  });
 
   it('checks the process and the files of a container', async () => {
     const client = await answering('not currently serving requests\n');
