@@ -54,8 +54,8 @@ const phaseName = z.enum(planPhases);
 const incidentPhase = z.object({
   name: phaseName,
   text: displayText,
-  /** `ticked`: a person has stated that it is done. */
-  state: z.enum(['pending', 'running', 'done', 'ticked', 'failed']),
+  /** `ticked`: a person has stated that it is done. `shared`: a person has done some of its steps. */
+  state: z.enum(['pending', 'running', 'done', 'ticked', 'shared', 'failed']),
   /** The steps for a person who runs the phase by hand. */
   steps: z.array(planStep),
   /** The steps that Muster has begun, with the end of their output. */

@@ -151,7 +151,7 @@ export const diagnosisMessages = defineMessages('diagnosis', {
   deletedFiles:
     'The files of {server} cannot produce the tree in its memory. Do not restart it: that would lose writes.',
   downWithoutVolume: 'The process of {server} is not running, and a volume with its data is not mounted.',
-  stoppedByMuster: 'Muster has stopped {server} for this repair.',
+  stoppedByMuster: 'This repair has stopped {server}.',
   noDataTitle: 'Data directory is empty',
   noData: 'There is no data on {server}, although other servers have data.',
   foldersSwapped: 'The settings `dataDir` and `dataLogDir` of {server} are swapped.',

@@ -140,7 +140,7 @@ export const diagnosis: Translation<typeof diagnosisMessages> & ErrorTranslation
   serverDown: '{server}的进程未在运行，证据中也没有可以解释的错误。',
   deletedFiles: '{server}的文件无法还原其内存中的树。不要重启它，否则会丢失写入。',
   downWithoutVolume: '{server}的进程未在运行，并且存放其数据的卷未挂载。',
-  stoppedByMuster: 'Muster 已为本次修复停止了{server}。',
+  stoppedByMuster: '本次修复已停止{server}。',
   noDataTitle: '数据目录为空',
   noData: '{server}上没有数据，而其他服务器有数据。',
   foldersSwapped: '{server}的 `dataDir` 和 `dataLogDir` 设置互换了。',

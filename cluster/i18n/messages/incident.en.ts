@@ -33,7 +33,7 @@ export const incidentMessages = defineMessages('incident', {
   remainStopped: 'These servers remain stopped: {servers}.',
   remainEmpty:
     'The data of {servers} has been moved aside, so no start is safe until the recovery makes it or asks for it.',
-  restartFailed: 'Muster has started {servers}, and another restart would not help.',
+  restartFailed: 'This repair has started {servers}, and another restart would not help.',
   followPlan:
     'Follow the plan. It compares the data of all servers, keeps the newest, and names any loss before it changes anything.',
   applyFix: 'Apply the fix.',
@@ -48,6 +48,7 @@ export const incidentMessages = defineMessages('incident', {
   sampleIntroduction: 'This sample outage has generated data and temporary servers.',
   diagnosed: 'Diagnosis: {summary}',
   phaseDone: 'Done by Muster: {phase}',
+  phaseShared: 'Done partly by Muster and partly by hand: {phase}',
   phaseTicked: 'Done by hand: {phase}',
   phaseUnticked: 'No longer marked as done: {phase}',
   phaseFailed: 'Not completed: {phase}',

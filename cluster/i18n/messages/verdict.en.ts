@@ -42,7 +42,7 @@ export const verdictMessages = defineMessages('verdict', {
   rewriteForList:
     'A standalone server keeps the list of its snapshot. Stop it, write its data again with `muster recover --from DATA_DIR --out recovered`, and install that.',
   startedWithChanges:
-    'Muster has started {servers} with the files that it has now. If those have the same change, it is already in effect there, so check that its clients still have access.',
+    'This repair has started {servers} with the files that it has now. If those have the same change, it is already in effect there, so check that its clients still have access.',
   servingWouldStart: 'Every serving member would start again.',
   notSafeToRestart: 'In service, but not safe to restart.',
   startUnknown: 'Muster could not judge the next start of {servers}. {reason}',
@@ -55,5 +55,5 @@ export const verdictMessages = defineMessages('verdict', {
   edit: 'On {server}, `{name}` changes from {before} to {after}.',
   unset: 'no value',
   temporary:
-    'Muster has added `{setting}` on {servers}. Remove it once each has written a snapshot, because with it a server that has lost its snapshots starts with an incomplete tree.',
+    'This repair has added `{setting}` on {servers}. Remove it once each has written a snapshot, because with it a server that has lost its snapshots starts with an incomplete tree.',
 });

@@ -39,7 +39,7 @@ export const verdict: Translation<typeof verdictMessages> = {
   rewriteForList:
     '单机服务器会保留其快照中的列表。请停止它，用 `muster recover --from DATA_DIR --out recovered` 重新写出它的数据并安装。',
   startedWithChanges:
-    'Muster 已用 {servers} 现有的文件启动了它。如果这些文件有同样的更改，该更改已在那里生效，请检查其客户端是否仍能访问。',
+    '本次修复已用 {servers} 现有的文件启动了它。如果这些文件有同样的更改，该更改已在那里生效，请检查其客户端是否仍能访问。',
   servingWouldStart: '每个正在提供服务的成员都能再次启动。',
   notSafeToRestart: '服务已恢复，但重启不安全。',
   startUnknown: 'Muster 无法判断 {servers} 的下一次启动。{reason}',
@@ -52,5 +52,5 @@ export const verdict: Translation<typeof verdictMessages> = {
   edit: '在 {server} 上，`{name}` 将从 {before} 改为 {after}。',
   unset: '未设置',
   temporary:
-    'Muster 已在 {servers} 上添加 `{setting}`。每台服务器写出快照后请将其删除，否则丢失快照的服务器会以不完整的数据树启动。',
+    '本次修复已在 {servers} 上添加 `{setting}`。每台服务器写出快照后请将其删除，否则丢失快照的服务器会以不完整的数据树启动。',
 };

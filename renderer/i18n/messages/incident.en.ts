@@ -72,6 +72,7 @@ export const en = {
   'incident.copyPhases': 'On the copies',
   'incident.pending': 'Not begun',
   'incident.phaseDone': 'Done by Muster',
+  'incident.phaseShared': 'Done partly by hand',
   'incident.phaseTicked': 'Done by hand',
   'incident.phaseFailed': 'Not completed',
   'incident.output': 'Output',

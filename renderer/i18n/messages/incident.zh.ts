@@ -71,6 +71,7 @@ export const zh = {
   'incident.copyPhases': '在副本上',
   'incident.pending': '未开始',
   'incident.phaseDone': '由 Muster 完成',
+  'incident.phaseShared': '部分手动完成',
   'incident.phaseTicked': '手动完成',
   'incident.phaseFailed': '未完成',
   'incident.output': '输出',

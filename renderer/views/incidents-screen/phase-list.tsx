@@ -14,6 +14,7 @@ const states = {
   running: ['running', 'command.running'],
   done: ['done', 'incident.phaseDone'],
   ticked: ['done', 'incident.phaseTicked'],
+  shared: ['done', 'incident.phaseShared'],
   failed: ['failed', 'incident.phaseFailed'],
 } as const;
 

@@ -65,6 +65,7 @@ export function PlanTab(props: PlanProps) {
               controls={(phase, isCurrent) =>
                 isOpen &&
                 phase.state !== 'done' &&
+                phase.state !== 'shared' &&
                 phase.state !== 'running' && <PhaseControls {...props} phase={phase} isCurrent={isCurrent} />
               }
             />

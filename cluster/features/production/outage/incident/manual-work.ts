@@ -21,7 +21,8 @@ const latestOf = ({ progress }: Incident) => progress.value.latest ?? 'files';
 export function leavePlan(incident: Incident): void {
   const { planned, choices, appliedSurvivor, earlier } = incident.state;
   const phases = incident.progress.value.plan?.phases.filter(({ name }) => name !== 'verify') ?? [];
-  const isDone = phases.length > 0 && phases.every(({ state }) => state === 'ticked' || state === 'done');
+  const isDone =
+    phases.length > 0 && phases.every(({ state }) => ['ticked', 'done', 'shared'].includes(state));
   // A person can also change the servers without a tick, so the first data is always kept.
   if (Object.keys(earlier).every((key) => key.startsWith('backups'))) incident.keepEvidence();
   incident.update({
@@ -34,7 +35,8 @@ export function leavePlan(incident: Incident): void {
 export function tick(incident: Incident, { phase, isDone }: CommandInput<'incident.tick'>): NextTask {
   const { folder, progress } = incident;
   const found = progress.value.plan?.phases.find(({ name }) => name === phase);
-  if (found === undefined || found.state === 'done') return fail(incidentErrors.outdated());
+  if (found === undefined || found.state === 'done' || found.state === 'shared')
+    return fail(incidentErrors.outdated());
   if (phase === 'verify' && isDone) {
     const collection = found.steps.flatMap(
       ({ command }) => /mkdir (evidence-\d+)/.exec(command ?? '')?.[1] ?? [],

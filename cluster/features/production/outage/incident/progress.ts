@@ -72,6 +72,7 @@ export class Progress {
       running: undefined,
       done: messages.phaseDone,
       ticked: messages.phaseTicked,
+      shared: messages.phaseShared,
       failed: messages.phaseFailed,
     }[state];
     this.#changePhase(phase, { state }, event?.({ phase: phase.text }));

@@ -131,6 +131,24 @@ it('repairs, verifies against the earlier evidence and closes the incident', asy
   );
 });
 
+it.each([
+  [[], 'Muster changed zk-3.'],
+  [['repair'], 'Muster changed zk-3. The operator changed zk-3 by hand.'],
+  [['stop', 'repair', 'start', 'rejoin'], 'The operator changed zk-3 by hand.'],
+])('says who has changed a server if the phases %j were done by hand', async (ticked, changes) => {
+  const { run, incident, servers } = outage(oneDamaged);
+  const approve: RecoveryOperator['approve'] = async ({ name }) => {
+    if (!(ticked as string[]).includes(name)) return true;
+    if (name === 'start' || name === 'rejoin') {
+      servers.running.add(3);
+      servers.changes.push('start3');
+    }
+    return 'ticked';
+  };
+  expect((await run({ approve })).summary).toMatch(/^verified/);
+  expect(String(incident.progress.value.ending?.report?.changes)).toBe(changes);
+});
+
 it('makes no plan after every connection was lost, and continues later', async () => {
   const { run, hosts } = outage(oneDamaged);
   const collect: RecoveryEnvironment['collect'] = async ({ folder }) => {

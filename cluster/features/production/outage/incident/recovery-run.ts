@@ -28,7 +28,7 @@ import { hasShortfall, mayOpenSession, shortfallAdvice, shortfallText } from '..
 import type { Member } from '../repair-plan/situation.ts';
 import { briefSummary } from '../repair-plan/summary.ts';
 import { verdictText, verificationFailures } from '../repair-plan/verification.ts';
-import type { Operator, RunnerEnvironment } from '../runner/environment.ts';
+import type { OnDone, Operator, RunnerEnvironment } from '../runner/environment.ts';
 import { groupPhases, type Phase } from '../runner/group-phases.ts';
 import { type RunResult, runPhases } from '../runner/run-phases.ts';
 import { hostOf } from '../runner/step-runner.ts';
@@ -478,9 +478,9 @@ export class RecoveryRun {
     return (await operator.request(requests)) ? null : end('waiting', ...requests, messages.repeatCommand);
   }
 
-  readonly #record = (action: Action): void => {
+  readonly #record: OnDone = (action, how) => {
     const { incident } = this.#environment;
-    this.#servers.record(action);
+    this.#servers.record(action, how);
     recordTemporary(incident, action);
     const { kind, member } = action;
     if (kind === 'start' || (kind === 'stop' && member.state !== 'stopped')) {
@@ -495,9 +495,9 @@ export class RecoveryRun {
     const { signal, interruption } = this.#environment;
     const plan = phases.flatMap(({ actions }) => actions);
     const done: Action[] = [];
-    const onDone = (action: Action) => {
+    const onDone: OnDone = (action, how) => {
       done.push(action);
-      this.#record(action);
+      this.#record(action, how);
       this.#decisions.record(done, context);
     };
     const beforeStop = async (member: Member) => {

@@ -1,7 +1,7 @@
 /** Follows what a run has done to each server, and the state in which it has left them. */
 
 import type { ServiceReport } from '#api/outage/service-report.ts';
-import type { DisplayText } from '#i18n/message.ts';
+import { type DisplayText, joinText } from '#i18n/message.ts';
 import { incidentMessages as messages } from '#i18n/messages/incident.en.ts';
 import { serviceMessages } from '#i18n/messages/service.en.ts';
 import type { Action } from '../repair-plan/actions.ts';
@@ -38,6 +38,7 @@ export class ServerStates {
   /** A step may have run since the last collection. */
   #isOutdated = false;
   readonly #done: Action[] = [];
+  readonly #byHand = new Set<Action>();
   /** These collections are keyed by site name. */
   readonly #stopped = new Map<string, Member>();
   readonly #cleared = new Set<string>();
@@ -61,10 +62,11 @@ export class ServerStates {
     this.#isOutdated = true;
   }
 
-  record(action: Action): void {
+  record(action: Action, how?: { readonly isByHand: boolean }): void {
     const { kind, member } = action;
     if (member === undefined) return;
     this.#done.push(action);
+    if (how?.isByHand) this.#byHand.add(action);
     this.#isOutdated = true;
     const { name } = member.site;
     if (kind === 'stop') this.#stopped.set(name, member);
@@ -99,7 +101,24 @@ export class ServerStates {
     const own = this.#done.filter(({ member }) => member?.site.name === site.name);
     const [, result] = results.find(([kinds]) => own.some(({ kind }) => kinds.includes(kind))) ?? [];
     const hasRun = own.some(({ kind, member }) => kind === 'stop' && member?.state !== 'stopped');
+    const isStoppedByHand = own.some((it) => it.kind === 'stop' && this.#byHand.has(it));
+    if (result === serviceMessages.stoppedByMuster && isStoppedByHand) return serviceMessages.stoppedByHand;
     return result === serviceMessages.started && hasRun ? serviceMessages.restarted : result;
+  }
+
+  /** A server can be in both sentences. The stop of a stopped server is no change. */
+  #describeChanges(members: readonly Member[]): readonly DisplayText[] {
+    const changes = this.#done.filter(
+      ({ kind, member }) =>
+        results.some(([kinds]) => kinds.includes(kind)) && (kind !== 'stop' || member?.state !== 'stopped'),
+    );
+    return [serviceMessages.changedServers, serviceMessages.changedByHand].flatMap((describe) => {
+      const own = changes.filter(
+        (it) => this.#byHand.has(it) === (describe === serviceMessages.changedByHand),
+      );
+      const changed = members.filter(({ site }) => own.some(({ member }) => member?.site.name === site.name));
+      return changed.length === 0 ? [] : describe({ servers: namesAmong(changed, members.length) });
+    });
   }
 
   #lastKnown(member: Member): Member {
@@ -124,17 +143,14 @@ export class ServerStates {
     let members: readonly Member[] = collected;
     if (isAssumed) members = collected.map((it) => this.#lastKnown(it));
     else if (this.#isOutdated) members = await refreshMembers(environment, collected);
-    const changed = members.filter((it) => this.#resultOf(it) !== undefined);
+    const changes = this.#describeChanges(members);
     return {
       state: (isAssumed ? lastKnownState : serviceState)(members, situation),
-      changes:
-        changed.length === 0
-          ? unchanged
-          : serviceMessages.changedServers({ servers: namesAmong(changed, members.length) }),
+      changes: changes.length > 1 ? joinText(changes, ' ') : (changes[0] ?? unchanged),
       servers: members.map((member) => ({
         name: memberName(member),
         role: roleOf(member, situation),
-        ...(changed.length > 0 && { result: this.#resultOf(member) ?? serviceMessages.untouched }),
+        ...(changes.length > 0 && { result: this.#resultOf(member) ?? serviceMessages.untouched }),
       })),
     };
   }

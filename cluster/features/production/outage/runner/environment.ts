@@ -39,6 +39,8 @@ interface Journal {
   nextCollection(): { readonly folder: string; readonly earlier: readonly string[] };
 }
 
+export type OnDone = (action: Action, how?: { readonly isByHand: boolean }) => void;
+
 export interface RunnerEnvironment extends Credentials {
   readonly hosts: readonly Host[];
   readonly incident: Journal;
@@ -57,6 +59,6 @@ export interface RunnerEnvironment extends Credentials {
   /** A problem keeps that server from being stopped. */
   readonly beforeStop?: (member: Member) => Attempt;
   /** This function is called for each action that has succeeded, or that a person has marked as done. */
-  readonly onDone?: (action: Action) => void;
+  readonly onDone?: OnDone;
   readonly onProgress?: (text: DisplayText) => void;
 }

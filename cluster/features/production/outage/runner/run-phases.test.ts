@@ -211,6 +211,26 @@ describe('a step that needs a person', () => {
     expect([await run({ request }), servers.calls.filter((it) => it === call).length]).toEqual(['done', 4]);
   });
 
+  it.each([
+    ['stop3', 'stop,ticked', [true]],
+    ['stop2 stop3', 'stop,shared', [false, true]],
+    ['start3', 'start,ticked', [true]],
+    ['checkSpace3', 'repair,done', [false]],
+  ])('in %s is not recorded as done by Muster', async (plan, state, byHand) => {
+    const { incident, servers, run, answer } = simulatedRun(plan, [stopped, stopped, stopped], {
+      supervisor: 'manual',
+    });
+    answer(plan === 'checkSpace3' ? 'space3' : 'write3', 1);
+    const request = async () => {
+      servers.intercept = () => undefined;
+      return true;
+    };
+    const onDone = vi.fn();
+    expect(await run({ request }, { onDone })).toBe('done');
+    expect(String(incident.progress.setPhase.mock.lastCall)).toBe(state);
+    expect(onDone.mock.calls.map(([, how]) => how.isByHand)).toEqual(byHand);
+  });
+
   it('is requested once, and only after its checks', async () => {
     const { run, answer } = simulatedRun('writeServerList3', undefined, { supervisor: 'docker' });
     const request = vi.fn().mockResolvedValueOnce(true);

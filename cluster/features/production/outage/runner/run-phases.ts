@@ -5,6 +5,7 @@ import { shellQuote } from '#base/command-text.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { incidentMessages as messages } from '#i18n/messages/incident.en.ts';
 import type { Host } from '../hosts/host.ts';
+import type { Action } from '../repair-plan/actions.ts';
 import { checksText } from '../repair-plan/checks.ts';
 import { type Operation, type OperationContext, operationsOf } from '../repair-plan/operations.ts';
 import type { Member } from '../repair-plan/situation.ts';
@@ -31,6 +32,8 @@ export type RunResult =
 interface Step {
   readonly text: DisplayText;
   run(): Attempt;
+  /** Called when a person states that they have done the step. */
+  readonly onByHand?: () => void;
 }
 
 export async function runPhases(
@@ -53,7 +56,16 @@ export async function runPhases(
   };
   const refusal = await findObstacles(false);
   if (refusal !== null) return refusal;
-  const runner = new StepRunner(environment, operations);
+  const byHand = new Set<Operation>();
+  const onDone = (action: Action) =>
+    environment.onDone?.(action, { isByHand: [...byHand].some((it) => it.action === action) });
+  const runner = new StepRunner({ ...environment, onDone }, operations);
+  const stepOf = (operation: Operation): Step => ({
+    text: titleOf(operation),
+    run: () => runner.run(operation),
+    // A person only frees the space, which Muster then checks.
+    onByHand: () => operation.kind !== 'checkSpace' && byHand.add(operation),
+  });
   for (const phase of phases) {
     const own = operations.filter(({ action }) => phase.actions.includes(action));
     const answer = await operator.approve(
@@ -68,8 +80,8 @@ export async function runPhases(
     if (scriptRefusal !== null) return scriptRefusal;
     incident.keepEvidence();
     incident.progress.setPhase(phase.name, 'running');
-    if (isTicked) for (const action of phase.actions) environment.onDone?.(action);
-    const steps = isTicked ? [] : own.map((it) => ({ text: titleOf(it), run: () => runner.run(it) }));
+    if (isTicked) for (const action of phase.actions) environment.onDone?.(action, { isByHand: true });
+    const steps = isTicked ? [] : own.map(stepOf);
     for (const step of [...steps, { text: messages.observe, run: () => runner.observe(phase.expected) }]) {
       incident.progress.beginStep(step.text);
       incident.record('step', { phase: phase.name, text: step.text });
@@ -77,9 +89,15 @@ export async function runPhases(
       if (result.outcome === 'failed') incident.progress.setPhase(phase.name, 'failed');
       if (result.outcome !== 'done') return result;
     }
-    incident.progress.setPhase(phase.name, isTicked ? 'ticked' : 'done');
+    incident.progress.setPhase(phase.name, isTicked ? 'ticked' : finishedState(own, byHand));
   }
   return { outcome: 'done' };
+}
+
+/** A wait changes nothing, so it is nobody's work. */
+function finishedState(operations: readonly Operation[], byHand: ReadonlySet<Operation>) {
+  if (!operations.some((it) => byHand.has(it))) return 'done';
+  return operations.every((it) => byHand.has(it) || it.kind === 'wait') ? 'ticked' : 'shared';
 }
 
 /** After a person has removed an obstacle, the step runs again with its checks. */
@@ -97,6 +115,7 @@ async function runStep(step: Step, environment: RunnerEnvironment): Promise<RunR
   }
   if (!(await environment.operator.request([text])))
     return { outcome: 'waiting', texts: [text, messages.repeatCommand] };
+  step.onByHand?.();
   return kind === 'manual' ? { outcome: 'done' } : runStep(step, environment);
 }
 

@@ -32,7 +32,7 @@ export async function examineFiles(
   saveExamination(incident, collection, examined.value);
   const { isVerified, verification, plan } = examined.value.diagnosis;
   const isClosed = isVerified === true && plan === null;
-  if (isClosed) progress.setPhase('verify', 'done');
+  if (isClosed) progress.setPhase('verify', 'ticked');
   if (verification !== null)
     progress.end({ outcome: isClosed ? 'verified' : 'waiting', texts: [verification] });
   incident.update({ isClosed });
