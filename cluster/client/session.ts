@@ -53,6 +53,8 @@ export class Session {
   #credentials: SessionCredentials = noSession;
   #timeoutMs: number;
   #connection: ServerConnection | null = null;
+  /** The servers that have granted a session. */
+  readonly #servedBy = new Set<string>();
   /** The last failure of each server since the session was last connected. */
   readonly #failures = new Map<string, ConnectionFailure>();
   #servingServers: string | undefined;
@@ -212,6 +214,7 @@ export class Session {
     this.#timeoutMs = hello.timeoutMs;
     this.#policy.resetAttempts();
     this.#failures.clear();
+    this.#servedBy.add(formatServer(connection.server));
     this.#readOnlyAttempts.reset();
     this.#handshakeTimeout.reset();
     this.#pipeline.attach(connection, { sync: this.#options.syncsOnConnect && !hello.readOnly });
@@ -227,7 +230,9 @@ export class Session {
     if (this.#state.kind === 'connected' && this.#pipeline.hasSucceeded) this.#policy.resetDrops();
     // Waiting for an unresponsive server has already taken most of a session timeout.
     else if (isGranted && failure.problem !== 'silent') this.#policy.onDropped(server);
-    this.#failures.set(formatServer(server), failure);
+    // A port that has granted a session is a client port, whatever answers there while its server is down.
+    const isMisleading = failure.problem === 'notZooKeeper' && this.#servedBy.has(formatServer(server));
+    this.#failures.set(formatServer(server), isMisleading ? { ...failure, problem: 'other' } : failure);
     if (failure.problem === 'silent') this.#handshakeTimeout.onTimeout();
     if (failure.problem === 'authenticationRequired') {
       this.#policy.pause(performance.now());

@@ -109,7 +109,7 @@ describe('the events of an account', () => {
       ],
     });
     const shown = storyEvents(lanes, period);
-    expect(shown.map(({ text, endsOutage }) => `${text}${endsOutage ? '!' : ''}`)).toEqual([
+    expect(shown.map(({ text, resumedAfterMs }) => `${text}${resumedAfterMs === null ? '' : '!'}`)).toEqual([
       'fault',
       'first',
       'second!',

@@ -13,8 +13,8 @@ import {
 } from './interruptions.ts';
 
 export interface StoryEvent extends LaneMark {
-  /** Writes resumed after it. */
-  readonly endsOutage: boolean;
+  /** How long after it the writes resumed, or null if it has ended no stop. */
+  readonly resumedAfterMs: number | null;
 }
 
 export interface ClientOutcome {
@@ -52,8 +52,11 @@ export function storyEvents(lanes: Lanes, period: TimeRange): readonly StoryEven
       kind !== 'expiry' && kind !== 'truncation' && atMs >= period.fromMs && atMs < period.toMs,
   );
   const ended = stopsDuring(lanes, period).filter(({ toMs }) => toMs < lanes.toMs);
-  const endings = new Set(ended.map((stop) => endOfStop(marks, stop)));
-  return marks.map((mark) => ({ ...mark, endsOutage: endings.has(mark) }));
+  const endings = new Map(ended.map((stop) => [endOfStop(marks, stop), stop.toMs]));
+  return marks.map((mark) => {
+    const toMs = endings.get(mark);
+    return { ...mark, resumedAfterMs: toMs === undefined ? null : Math.max(0, toMs - mark.atMs) };
+  });
 }
 
 /** In the order of the lanes, which begins with the worst affected. */

@@ -129,6 +129,7 @@ export const en = {
   'account.events': 'Events of the failure',
   'account.when': '{time}, {age}.',
   'account.dismiss': 'Dismiss the warning',
+  'account.resumedLater': 'This let writes resume {duration} later.',
   'account.resumed': 'This let writes resume.',
   'account.moreBelow': 'More below',
   'account.remoteNote':

@@ -120,6 +120,7 @@ export const zh = {
   'account.events': '故障经过',
   'account.when': '始于 {time}（{age}）。',
   'account.dismiss': '不再提示',
+  'account.resumedLater': '这使写入在 {duration} 后恢复。',
   'account.resumed': '写入因此得以恢复。',
   'account.moreBelow': '下方还有内容',
   'account.remoteNote': '时间 0 是故障前的最后时刻。区间表示 Muster 只知道其上下界。Muster 无法观测客户端。',

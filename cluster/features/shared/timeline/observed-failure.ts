@@ -153,7 +153,9 @@ function changesOf(
       if (name !== last) found.push({ ...common, name, leaders: known?.state === 'leader' ? [member] : [] });
     } else if (hasFailed && span.state !== 'unknown' && span.state !== last)
       found.push({ ...common, name: span.state === 'starting' ? 'started' : 'back', leaders: [] });
-    if (span.state !== 'unknown' && span.state !== 'electing') known = span;
+    // A leader that has been without its quorum for a while is no longer the leader.
+    const isBriefElection = span.state === 'electing' && span.toMs - span.fromMs < briefMsMax;
+    if (span.state !== 'unknown' && !isBriefElection) known = span;
   }
   return found;
 }

@@ -16,6 +16,9 @@ const verdictStyles = {
   lost: { icon: TriangleAlert, color: 'text-bad' },
 } as const;
 
+/** After a longer delay, the timeline visibly shows the writes as still stopped at the event. */
+const noticeableMs = 1_000;
+
 export function Story(props: { readonly lanes: Lanes; readonly period: TimeRange }) {
   const t = useTranslate();
   const localize = useLocalize();
@@ -38,7 +41,13 @@ export function Story(props: { readonly lanes: Lanes; readonly period: TimeRange
             <LaneIcon {...markStyles[markKindOf(event)]} />
             <span>
               {localize(event.text)}{' '}
-              {event.endsOutage && <b className="font-semibold">{t('account.resumed')}</b>}
+              {event.resumedAfterMs !== null && (
+                <b className="font-semibold">
+                  {event.resumedAfterMs < noticeableMs
+                    ? t('account.resumed')
+                    : t('account.resumedLater', { duration: localize(durationText(event.resumedAfterMs)) })}
+                </b>
+              )}
             </span>
           </li>
         ))}

@@ -54,7 +54,11 @@ function* serviceFindings({ health, session, servers }: FindingInput): Generator
   const impact = 'service';
   if (level === 'unreachable') {
     const cause = causeOf(session) ?? 'other';
-    const isNetworkProblem = ['silent', 'noHost', 'refused', 'other'].includes(cause);
+    // The ports of servers that have answered are right, and a proxy in front of a stopped one closes the connection.
+    const hasWorked = servers.some(({ lastKnown }) => lastKnown !== null);
+    const isNetworkProblem =
+      ['silent', 'noHost', 'refused', 'other'].includes(cause) ||
+      (hasWorked && ['notZooKeeper', 'closed'].includes(cause));
     yield {
       kind: level,
       impact,
