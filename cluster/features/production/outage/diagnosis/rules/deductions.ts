@@ -355,6 +355,12 @@ export const lostQuorum: Deduce = (ensemble) => {
   if (serving.length >= majority) return [];
   const isLooking = (server: Participant) =>
     ['notServing', 'unknown'].includes(server.history.state) && !hasStopped(server, ensemble);
+  // A log without INFO entries shows no election, but a follower warns of the first proposal that it gets.
+  const proposals = servers.flatMap(
+    ({ observations }) =>
+      observations.findLast(({ values }) => values['receivedZxid'] !== undefined)?.entry.at ?? [],
+  );
+  const isCurrent = ({ entry }: Observation) => proposals.every((at) => (entry.at ?? at) >= at);
   const isolated = servers.filter(isLooking).flatMap((server) => {
     // The log of a leader that stays silent after this server gave up is older, not a sign of a quorum.
     const attempt = currentAttempt(server);
@@ -365,7 +371,9 @@ export const lostQuorum: Deduce = (ensemble) => {
       )
     )
       return [];
-    const peers = unreachablePeers(server).filter(({ values }) => voters.includes(Number(values['peer'])));
+    const peers = unreachablePeers(server).filter(
+      (it) => isCurrent(it) && voters.includes(Number(it.values['peer'])),
+    );
     const resigned = attempt.filter(({ signature }) =>
       signature.keyword.startsWith('Not sufficient followers'),
     );

@@ -199,6 +199,6 @@ export const signs: readonly Sign[] = [
   facts('Server environment:user.dir', /user\.dir=(?<userDir>.+)/),
   facts('Server environment:java.class.path', /class\.path=(?<classPath>.{0,2000})/),
   facts('Creating new log file', /file: log\.(?<createdLog>(?<zxid>[\da-f]+))/),
-  facts('Got zxid 0x', /Got zxid 0x(?<zxid>[\da-f]+) expected 0x1\b/),
+  facts('Got zxid 0x', /Got zxid (?<receivedZxid>0x(?<zxid>[\da-f]+)) expected 0x1\b/),
   facts('Set the current epoch to', /epoch to (?<epoch>\d+)/),
 ];

@@ -9,6 +9,7 @@ const line = (second: number, text: string, level = 'INFO ') =>
 const start = (second: number) => line(second, 'Reading configuration from: /opt/zk/conf/zoo.cfg');
 const snapshotting = line(1, 'Snapshotting: 0x100000172 to /old/version-2/snapshot.100000172');
 const created = line(1, 'Creating new log file: log.100000002');
+const received = line(1, 'Got zxid 0x200000001 expected 0x1', 'WARN ');
 const exit = (second: number) =>
   line(second, 'Severe unrecoverable error, from thread : SyncThread:1', 'ERROR');
 const emptyLog = [
@@ -36,6 +37,8 @@ it.each<[string, readonly string[], string, (readonly Server[])?]>([
     [created, line(2, 'Unexpected exception causing shutdown while sock still open', 'ERROR')],
     '0x100000002',
   ],
+  ['a proposal that no server has', [received], '0x200000001'],
+  ['a proposal that could not be written', [received, exit(2)], 'none'],
   ['a log that was never written', [created, exit(2)], 'none'],
   ['an empty log that someone has removed', [created, start(30), emptyLog], 'none'],
   [

@@ -15,7 +15,7 @@ export interface CollectedZxid {
 /** A server that cannot write its first transaction to a new log exits within this time. */
 const failedWriteMs = 10_000;
 
-/** A server announces a log before it writes to it. `later` are the observations up to the next announcement. */
+/** A server announces a log or a proposal before it writes it. `later` are the observations up to the next one. */
 function hasStayedEmpty({ entry }: Observation, later: readonly Observation[]): boolean {
   const isFailedWrite = (it: Observation) =>
     signOf(it)?.sign === 'exit' &&
@@ -30,13 +30,13 @@ function hasStayedEmpty({ entry }: Observation, later: readonly Observation[]): 
 /** Returns the zxid that the observation at this position shows, or NaN. */
 function loggedZxid(observations: readonly Observation[], position: number): number {
   const observation = observations[position];
-  const { createdLog, snapshotZxid, proposedZxid } = observation?.values ?? {};
-  if (observation === undefined || createdLog === undefined) return Number(snapshotZxid ?? proposedZxid);
-  const next = observations.findIndex(
-    (it, index) => index > position && it.values['createdLog'] !== undefined,
-  );
+  const { createdLog, snapshotZxid, proposedZxid, receivedZxid } = observation?.values ?? {};
+  const announced = createdLog === undefined ? Number(receivedZxid) : Number.parseInt(createdLog, 16);
+  if (observation === undefined || Number.isNaN(announced)) return Number(snapshotZxid ?? proposedZxid);
+  const name = createdLog === undefined ? 'receivedZxid' : 'createdLog';
+  const next = observations.findIndex((it, index) => index > position && it.values[name] !== undefined);
   const later = observations.slice(position + 1, next < 0 ? undefined : next);
-  return hasStayedEmpty(observation, later) ? Number.NaN : Number.parseInt(createdLog, 16);
+  return hasStayedEmpty(observation, later) ? Number.NaN : announced;
 }
 
 export function reachedZxids(
