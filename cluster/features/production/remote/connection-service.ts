@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { CommandInput, CommandOutput } from '#api/commands.ts';
 import type { Outcome } from '#api/errors.ts';
 import { isOutage } from '#api/remote/connection-rules.ts';
-import type { ConnectionSettings } from '#api/remote/connections.ts';
+import type { ConnectionSettings, ConnectionView } from '#api/remote/connections.ts';
 import { fail, ok } from '#base/result.ts';
 import { connectConsole } from '#control/console-server/console-client.ts';
 import { apiFailure } from '#control/console-server/failures.ts';
@@ -31,16 +31,29 @@ import { RemoteEnsemble } from './remote-ensemble.ts';
 import { openRemote, type RemoteContext, type RemoteInstance } from './remote-instance.ts';
 
 const otherProcessTimeoutMs = 5_000;
+/** Another process can edit a connection that is open in this one. */
+const editCheckMs = 1_000;
+const reopeningMsMax = 30_000;
 
 export interface ConnectionServiceOptions extends RemoteContext {
   readonly store: ConnectionStore;
 }
 
+interface OpenConnection extends RemoteInstance {
+  /** The settings with which it was opened. */
+  readonly connection: ConnectionView;
+  readonly secrets: ConnectionSecrets;
+  /** Its own console has saved an edit, and has until this monotonic time to open the new settings itself. */
+  reopensUntilMs: number;
+}
+
 export class ConnectionService implements ConnectionSource {
   readonly #options: ConnectionServiceOptions;
-  readonly #open = new Map<string, RemoteInstance & { readonly secrets: ConnectionSecrets }>();
+  readonly #open = new Map<string, OpenConnection>();
   readonly #startProblems = new Map<string, DisplayText>();
   readonly #closing = new AbortController();
+  #editCheck: NodeJS.Timeout | undefined;
+  #following: Promise<void> = Promise.resolve();
 
   constructor(options: ConnectionServiceOptions) {
     this.#options = options;
@@ -56,7 +69,7 @@ export class ConnectionService implements ConnectionSource {
         return ok(
           saved.value.map((connection) => ({
             ...connection,
-            address: addressOf(this.#find(connection.id, instances)),
+            address: this.#isOutdated(connection) ? null : addressOf(this.#find(connection.id, instances)),
             isAsked: connection.id === currentId,
             isElsewhere: instances.some((it) => it.connection === connection.id && it.pid !== process.pid),
             startProblem: this.#startProblems.get(connection.id),
@@ -78,7 +91,15 @@ export class ConnectionService implements ConnectionSource {
         const sources = checkSources(connection.hosts);
         if (!sources.ok) return sources;
         const target = connectionTarget({ ...connection, tls: null }, '');
-        return target.ok ? store.save(id, connection) : target;
+        const saved = target.ok ? store.save(id, connection) : target;
+        const own =
+          saved.ok && id === currentId && this.#isOutdated(saved.value) && this.#open.get(saved.value.id);
+        if (own) {
+          own.reopensUntilMs = performance.now() + reopeningMsMax;
+          own.forbidWrites();
+        }
+        await this.#followEdits();
+        return saved;
       },
       remove: async ({ id }) => {
         const removed = store.remove(id);
@@ -119,18 +140,21 @@ export class ConnectionService implements ConnectionSource {
     return !saved.ok || saved.value !== undefined ? saved : authorizeHosts(terminal, key);
   }
 
-  /** Reuses the connection's console if any process has it open, unless `anew` is set. */
+  /**
+   * Reuses the connection's console if any process has it open with the saved settings. With `anew`, it does so only if
+   * another attempt could change nothing, because the timeline would be lost.
+   */
   async open({
     id,
     anew,
     ...secrets
   }: CommandInput<'connection.open'>): Outcome<CommandOutput<'connection.open'>> {
-    const address = addressOf(this.#find(id));
-    if (address !== null && !anew) return ok({ address });
     const saved = this.#options.store.find((candidate) => candidate.id === id);
     if (!saved.ok) return saved;
     const connection = saved.value;
     if (connection === undefined) return fail(invalidConnection(remoteMessages.connectionNotFound));
+    const address = this.#isOutdated(connection) ? null : addressOf(this.#find(id));
+    if (address !== null && (!anew || isCurrent(this.#open.get(id), secrets))) return ok({ address });
     const target = await openTarget(connection, secrets);
     if (!target.ok) return target;
     const connections = this.forConsole(id);
@@ -142,9 +166,37 @@ export class ConnectionService implements ConnectionSource {
     }
     this.#startProblems.delete(id);
     const previous = this.#open.get(id);
-    this.#open.set(id, { ...opened, secrets });
+    this.#open.set(id, { ...opened, connection, secrets, reopensUntilMs: 0 });
+    this.#editCheck ??= setInterval(() => void this.#followEdits(), editCheckMs).unref();
     if (previous !== undefined) this.#closeSoon(previous);
     return ok({ address: opened.console.openUrl });
+  }
+
+  #isOutdated(saved: ConnectionView): boolean {
+    const open = this.#open.get(saved.id)?.connection;
+    return open !== undefined && !isDeepStrictEqual(settingsInUse(open), settingsInUse(saved));
+  }
+
+  /** Opens each edited connection with its new settings. One that needs its secrets again is closed. */
+  #followEdits(): Promise<void> {
+    const follow = async () => {
+      const saved = this.#options.store.all();
+      for (const connection of saved.ok ? saved.value.filter((it) => this.#isOutdated(it)) : []) {
+        const { id } = connection;
+        const open = this.#open.get(id);
+        if (open === undefined || performance.now() < open.reopensUntilMs) continue;
+        open.forbidWrites();
+        // A password goes only to the servers for which it was typed.
+        const hasSameAccess = isDeepStrictEqual(accessOf(open.connection), accessOf(connection));
+        const secrets = hasSameAccess ? open.secrets : { password: null };
+        const opened = await this.open({ id, ...secrets, anew: true });
+        if (opened.ok) continue;
+        this.#startProblems.set(id, opened.error.what);
+        await this.#closeConnection(id);
+      }
+    };
+    this.#following = this.#following.then(follow).catch(this.#options.onDefect);
+    return this.#following;
   }
 
   /** Opens the connections that the user has marked. The list reports each failure, and an unreadable file. */
@@ -192,6 +244,7 @@ export class ConnectionService implements ConnectionSource {
   /** Closes the connections that this process opened. */
   async close(): Promise<void> {
     this.#closing.abort();
+    clearInterval(this.#editCheck);
     const open = [...this.#open.values()];
     this.#open.clear();
     await Promise.all(open.map((instance) => instance.close()));
@@ -232,6 +285,28 @@ export class ConnectionService implements ConnectionSource {
     // While a connection is reopened, the previous instance briefly remains listed.
     return instances.findLast(({ connection }) => connection === id);
   }
+}
+
+const accessOf = ({ servers, login, tls, ssh }: ConnectionSettings) => ({
+  servers,
+  login,
+  tls,
+  ssh: ssh || '',
+});
+
+/** The hosts are read from the saved connection whenever they are needed. */
+const settingsInUse = (settings: ConnectionSettings) => {
+  const { name, environment, protection, adminPorts, savesUndo } = settings;
+  const optional = { adminPorts: adminPorts || '', savesUndo: savesUndo !== false };
+  return { ...accessOf(settings), name, environment, protection, ...optional };
+};
+
+/** A login, a tunnel or a TLS file that has failed may work at another attempt. */
+function isCurrent(open: OpenConnection | undefined, secrets: ConnectionSecrets): boolean {
+  if (open === undefined) return false;
+  const { login, tls, ssh } = open.connection;
+  const isPlain = login === null && tls === null && !ssh;
+  return isPlain || (open.hasSession() && isDeepStrictEqual(open.secrets, secrets));
 }
 
 function addressOf(instance: Instance | undefined): string | null {

@@ -46,6 +46,8 @@ export interface RemoteInstance {
   readonly instance: Instance;
   readonly closed: Promise<void>;
   status(): MonitoredCluster;
+  hasSession(): boolean;
+  forbidWrites(): void;
   close(): Promise<void>;
 }
 
@@ -125,5 +127,25 @@ export async function openRemote(
     const [{ id, name, environment }, { health, checkedAtMs }] = [connection, ensemble.monitor];
     return { id, name, environment, address: console.openUrl, health, checkedAtMs };
   };
-  return { console, instance, closed, status, close: () => scope.close() };
+  return {
+    console,
+    instance,
+    closed,
+    status,
+    hasSession: () => ensemble.session.kind === 'connected',
+    forbidWrites: () => void ensemble.protect({ protection: 'readOnly', name: '' }),
+    close: () => scope.close(),
+  };
+}
+
+async function rememberObservations(
+  { monitor: { regressions } }: RemoteEnsemble,
+  connection: ConnectionView,
+  { instancesFolder, diagnosis }: RemoteContext,
+): Promise<void> {
+  regressions.record = await ObservationRecord.open(dirname(instancesFolder), connection);
+  const incidents = diagnosis?.incidents;
+  if (incidents !== undefined)
+    regressions.hasRestoredSince = (sinceMs) =>
+      hasRestoredSince(incidents, { connectionId: connection.id, sinceMs });
 }

@@ -85,7 +85,8 @@ function useConnectionForm(props: FormProps) {
     setId(saved.value.id);
     again();
     if (!(await password.commit(saved.value))) return;
-    if (next === 'close') return props.onClose();
+    // This page still shows the connection with its old settings.
+    if (next === 'close' && existing?.isAsked !== true) return props.onClose();
     const opened = await open.send({ id: saved.value.id, ...secrets, anew: true });
     if (opened.ok) enter(opened.value.address);
   };
