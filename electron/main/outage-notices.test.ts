@@ -37,7 +37,14 @@ it('reports once that a cluster can lose no more servers, until it has a spare a
 it('reports each loss of data once, although every server works', () => {
   const notices = new OutageNotices();
   const next = (atMs: number, isRestore: boolean) => {
-    const dataLoss = { atMs, measure: 'zxid', from: '0x9', to: '0x1', isRestore } as const;
+    const dataLoss = {
+      atMs,
+      measure: 'zxid',
+      from: '0x9',
+      to: '0x1',
+      isRestore,
+      before: { atMs: 0, znodes: 9 },
+    } as const;
     const health = { level: 'degraded', working: 3, total: 3, tolerance: 1, sinceMs: 0, dataLoss } as const;
     const cluster = {
       id: 'a',

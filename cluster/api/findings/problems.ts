@@ -85,6 +85,7 @@ const remoteProblems = {
   adminServerFailed: {},
   probableLeader: {},
   idUnknown: {},
+  recordUnusable: {},
 } as const satisfies Readonly<Record<string, Problem>>;
 
 export type ProblemKind = keyof typeof problems | keyof typeof remoteProblems;

@@ -137,6 +137,8 @@ export const incidentProgress = z.object({
   hasDataFiles: z.boolean().default(false),
   /** The first failed probe, if its connection was monitored. */
   detectedAtMs: z.number().nullable().default(null),
+  /** When a step last installed recovered data on a server. */
+  restoredAtMs: z.number().optional(),
   servers: z.array(incidentServer).default([]),
   /** The phases that were begun under earlier plans, oldest first. Their steps have no commands. */
   earlierPhases: z.array(incidentPhase).default([]),

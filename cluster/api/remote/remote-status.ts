@@ -106,13 +106,16 @@ const sessionState = z.discriminatedUnion('kind', [
 ]);
 
 /** The ensemble has come back with older data. `from` and `to` are hexadecimal zxids, or numbers of znodes. */
-const dataLoss = z.object({
+export const dataLoss = z.object({
   atMs: z.number(),
-  measure: z.enum(['zxid', 'znodes']),
+  /** `history`: the zxid has not gone back, but the znodes do not continue those that the ensemble had. */
+  measure: z.enum(['zxid', 'znodes', 'history']),
   from: z.string(),
   to: z.string(),
   /** Muster has replaced the data itself, in the repair of an incident. */
   isRestore: z.boolean(),
+  /** The last observation before the loss. */
+  before: z.object({ atMs: z.number(), znodes: z.number() }),
 });
 export type DataLoss = z.infer<typeof dataLoss>;
 
@@ -137,7 +140,7 @@ export const remoteHealth = z.object({
   changedAtMs: z.number().optional(),
   /** The start of the present stop of the writes, as the account gives it. */
   stoppedAtMs: z.number().optional(),
-  /** It is present until the user dismisses it, and the level is not `healthy` until then. */
+  /** It is present until a person accepts it, and the level is not `healthy` until then. */
   dataLoss: dataLoss.optional(),
   /** `outdated`: no recent poll has ended, as after system sleep. `offline`: the network or the SSH tunnel is down. */
   unknownReason: z.enum(['outdated', 'offline']).optional(),
@@ -169,7 +172,7 @@ export type RemoteStatus = z.infer<typeof remoteStatus>;
 
 export const remoteStatusCommands = {
   'remote.dismissLoss': {
-    description: 'Dismisses the warning that the data of a remote ensemble has gone back.',
+    description: 'Accepts that the data of a remote ensemble has gone back, also for its incidents.',
     access: 'read',
     input: z.object({}),
     output: z.null(),

@@ -13,6 +13,8 @@ import {
 } from '#api/remote/connections.ts';
 import { describeProblem } from '#api/validation.ts';
 import { fail, ok, type Result } from '#base/result.ts';
+import { apiFailure } from '#control/console-server/failures.ts';
+import { hostContext, stateFolder } from '#control/console-server/state-folder.ts';
 import {
   type ConnectionSecrets,
   connectionTarget,
@@ -20,6 +22,8 @@ import {
 } from '#features/production/connections/connection-target.ts';
 import { pastedPasswordError } from '#features/production/connections/pasted-passwords.ts';
 import { checkSources } from '#features/production/outage/hosts/sources.ts';
+import { ObservationRecord } from '#features/production/outage/observed-data/observation-record.ts';
+import { dataLossText } from '#features/production/remote/monitoring/data-loss-text.ts';
 import { readSecrets } from '../shared/connection-secrets.ts';
 import { instanceContext } from '../shared/instance-context.ts';
 import { type OnOff, parseOnOff, withoutUndefined } from '../shared/option-values.ts';
@@ -58,6 +62,7 @@ interface ConnectOptions extends FormatOptions, TerminalOption {
   readonly adminPort?: string;
   readonly undo?: OnOff;
   readonly saveOnly?: true;
+  readonly acceptLoss?: true;
   readonly open: boolean;
 }
 
@@ -109,6 +114,7 @@ export function addConnectCommand(program: Command): void {
       parseOnOff,
     )
     .option('--save-only', 'save the connection for --connection without opening a console')
+    .option('--accept-loss', 'accept that the data of a saved connection has gone back, and do nothing else')
     .option('--no-open', 'print the address of the console instead of opening the browser')
     .option('--json', 'print one JSON object on one line when ready')
     .addHelpText(
@@ -136,6 +142,11 @@ async function connect(
   const stored = connectionStore().all();
   if (!stored.ok) return reportFailure(toCliFailure(stored.error), formatOf(options));
   if (servers === undefined) return list(stored.value, options);
+  if (options.acceptLoss)
+    return acceptLoss(
+      stored.value.find(({ name }) => name === servers),
+      command,
+    );
   const saved = await saveConnection(servers, stored.value, options);
   if (!saved.ok) return reportFailure(saved.error, formatOf(options));
   const { connection, secrets, isChanged } = saved.value;
@@ -154,11 +165,34 @@ async function connect(
   signals.release();
 }
 
-/** An option that takes an optional value, or several, also takes the servers if they follow it. */
-function checkListOptions(command: Command): void {
-  const given = command.options.filter(
+/** It contacts no server, so it accepts only a loss that was already reported. */
+async function acceptLoss(connection: ConnectionView | undefined, command: Command): Promise<void> {
+  const other = givenOptions(command).find(({ long }) => long !== '--accept-loss');
+  if (connection === undefined) return command.error('--accept-loss needs the name of a saved connection');
+  if (other !== undefined) return command.error(`--accept-loss cannot be combined with ${other.long}`);
+  const format = formatOf(command.opts());
+  const record = await ObservationRecord.open(stateFolder(hostContext()), connection);
+  const accepted = record.read().loss?.report ?? null;
+  record.acceptLoss();
+  if (record.problem !== null)
+    return reportFailure(toCliFailure(apiFailure('operationFailed', record.problem)), format);
+  printResult(format, {
+    human:
+      accepted === null
+        ? `${connection.name} reports no loss, so nothing was accepted.`
+        : `${dataLossText(accepted)}\nAccepted this loss for ${connection.name} and its incidents.`,
+    json: { accepted },
+  });
+}
+
+const givenOptions = (command: Command) =>
+  command.options.filter(
     (option) => option.long !== '--json' && command.getOptionValueSource(option.attributeName()) === 'cli',
   );
+
+/** An option that takes an optional value, or several, also takes the servers if they follow it. */
+function checkListOptions(command: Command): void {
+  const given = givenOptions(command);
   const greedy = given.find(({ optional, variadic }) => optional || variadic);
   const hint = greedy === undefined ? '' : `; put them first, because ${greedy.long} takes the word after it`;
   if (given.length > 0)

@@ -17,6 +17,7 @@ export function remoteHealthSentence({
   total,
   tolerance,
   unresponsive,
+  dataLoss,
 }: RemoteHealth): string {
   if (unresponsive) return unresponsiveSentence(unresponsive, total);
   const count = `${working} of ${total} voters`;
@@ -24,7 +25,7 @@ export function remoteHealthSentence({
     tolerance === null ? '' : `, can tolerate ${tolerance} ${tolerance === 1 ? 'failure' : 'failures'}`;
   return {
     healthy: `Healthy: ${count} available${margin}.`,
-    degraded: `Degraded: ${count} available${margin}.`,
+    degraded: `${dataLoss?.isRestore === false ? 'Data went back' : 'Degraded'}: ${count} available${margin}.`,
     unverified: `Health unconfirmed: ${count} confirmed, failure tolerance unknown.`,
     noLeader: `No leader: ${count} running, writes fail until one is elected.`,
     noQuorum: `No quorum: ${count} running, writes fail.`,

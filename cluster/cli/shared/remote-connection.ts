@@ -3,6 +3,7 @@
 import { isOutage } from '#api/remote/connection-rules.ts';
 import type { ConnectionView } from '#api/remote/connections.ts';
 import type { RemoteStatus } from '#api/remote/remote-status.ts';
+import { shellQuote } from '#base/command-text.ts';
 import { fail, type Result } from '#base/result.ts';
 import { openTarget, throughRelay } from '#features/production/connections/connection-target.ts';
 import { isHostSource } from '#features/production/outage/hosts/sources.ts';
@@ -10,7 +11,14 @@ import { openRemote } from '#features/production/remote/remote-instance.ts';
 import { readSecrets } from './connection-secrets.ts';
 import { type InstanceClient, runOnInstance } from './instance-client.ts';
 import { instanceContext } from './instance-context.ts';
-import { type CliFailure, exitCodes, markStale, printError, toCliFailure } from './outcome.ts';
+import {
+  type CliFailure,
+  exitCodes,
+  markStale,
+  printError,
+  toCliFailure,
+  withInstalledCommand,
+} from './outcome.ts';
 import { type ConnectionOptions, selectConnection } from './select-connection.ts';
 
 export interface ConnectionUse {
@@ -77,7 +85,7 @@ async function runOnConnection(
         return response;
       };
       const outcome = await action({ ...client, send, connection });
-      for (const status of polled) failIfUnavailable(status);
+      for (const status of polled) failIfUnavailable(status, name);
       return outcome;
     });
   } finally {
@@ -86,7 +94,15 @@ async function runOnConnection(
 }
 
 /** A poll of the servers succeeds whatever it finds, but a script needs the exit code that any request would get. */
-function failIfUnavailable({ health, findings }: RemoteStatus): void {
+function failIfUnavailable({ health, findings }: RemoteStatus, name: string): void {
+  const hasLoss = health.dataLoss?.isRestore === false;
+  if (hasLoss)
+    printError(
+      withInstalledCommand(
+        `To accept the loss of data, run \`muster connect ${shellQuote(name)} --accept-loss\`.`,
+      ),
+    );
   if (isOutage(health.level)) process.exitCode = exitCodes.cannotServe;
-  else if (findings.some(({ kind }) => kind === 'noSession')) process.exitCode ||= exitCodes.refused;
+  else if (hasLoss || findings.some(({ kind }) => kind === 'noSession'))
+    process.exitCode ||= exitCodes.refused;
 }

@@ -47,6 +47,10 @@ export const monitoringMessages = defineMessages('monitoring', {
     'Run `zkServer.sh status` on each voter, starting with any that the connection omits.',
   zxidDecreased: "The ensemble's last zxid went back from {from} to {to}",
   znodesDecreased: 'The ensemble had {from} znodes before the outage, and has come back with {to}',
+  lossSince: '{what}. It had {count} znodes at {time}',
+  historyReplaced: 'The ensemble is at zxid {to}, but no longer has the data that it had at {from}',
+  recordUnusable: 'Muster cannot tell whether the data has gone back. {problem}',
+  recordUnusableAdvice: 'Make that file and its folder usable, or delete the file.',
   restoredAdvice: 'Restart the clients that have seen newer data, because the servers refuse them.',
   zxidDecreasedAdvice:
     'The data was restored or lost, and a stopped server may still have it. Before you start one or restart the clients, compare the data of all servers in a diagnosis.',

@@ -39,6 +39,10 @@ export const monitoring: Translation<typeof monitoringMessages> = {
   votersNotSyncedAdvice: '请在每个投票成员上运行 `zkServer.sh status`，先检查连接中未列出的成员。',
   zxidDecreased: '集群的最新 zxid 从 {from} 回退到 {to}',
   znodesDecreased: '集群中断前有 {from} 个 znode，恢复后只有 {to} 个',
+  lossSince: '{what}。它在 {time} 有 {count} 个 znode',
+  historyReplaced: '集群现处于 zxid {to}，但已不再保有它在 {from} 时的数据',
+  recordUnusable: 'Muster 无法判断数据是否回退。{problem}',
+  recordUnusableAdvice: '请使该文件及其目录可用，或删除该文件。',
   restoredAdvice: '请重启见过较新数据的客户端，因为服务器会拒绝它们。',
   zxidDecreasedAdvice:
     '数据已被恢复或已丢失，而已停止的服务器可能仍保有它。启动服务器或重启客户端之前，请先通过诊断比较所有服务器的数据。',

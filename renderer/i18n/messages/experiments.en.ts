@@ -134,6 +134,9 @@ export const en = {
   'account.moreBelow': 'More below',
   'account.remoteNote':
     'Time 0 is the last moment before the failure. A range means that Muster knows only its bounds. Muster does not see the clients.',
+  'remote.acceptLoss': 'Accept the loss',
+  'remote.acceptLossQuestion':
+    'Muster then reports this loss neither for the connection nor in its incidents. No server is changed. To look for the data in other files or a backup, diagnose the outage first.',
   'remote.dataWentBack': 'Data went back',
   'remote.dataRestored': 'Older data restored',
   'ring.clientSlow': '{name}, with a slow request on member {member}',

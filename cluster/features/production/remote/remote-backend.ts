@@ -55,7 +55,7 @@ function remoteHandlers(services: RemoteServices): Handlers {
     ...services.logs?.handlers,
     'connection.protect': async (input) => ensemble.protect(input),
     ...ensemble.sessions.handlers(ensemble.znodes),
-    'remote.dismissLoss': async () => ok(ensemble.dismissLoss()),
+    'remote.dismissLoss': async () => ensemble.acceptLoss(),
     'remote.read': async () => ok(await ensemble.test()),
     'timeline.read': async ({ after }) => ok(recentEvents(ensemble, after)),
     'lanes.read': async (input) => ok(ensemble.monitor.lanes.read(input, ensemble.events(0), Date.now())),

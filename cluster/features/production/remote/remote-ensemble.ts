@@ -11,6 +11,7 @@ import type { Stop } from '#base/scope.ts';
 import { onMonitoringTick } from '#client/monitoring-tick.ts';
 import type { SaslAccount } from '#client/sasl-account.ts';
 import type { ClientState } from '#client/session.ts';
+import { apiFailure } from '#control/console-server/failures.ts';
 import type { ConnectionTarget } from '#features/production/connections/connection-target.ts';
 import { invalidConnection } from '#features/production/connections/failures.ts';
 import type { ServingEnsemble } from '#features/shared/znodes/client/quorum.ts';
@@ -160,10 +161,11 @@ export class RemoteEnsemble {
     this.onChange(() => void this.view(), backgroundPollIntervalMs);
   }
 
-  dismissLoss(): null {
-    this.monitor.lanes.dismissLosses();
+  acceptLoss(): Result<null, ApiError> {
+    this.monitor.acceptLoss();
     this.#changed();
-    return null;
+    const { problem } = this.monitor.regressions.record;
+    return problem === null ? ok(null) : fail(apiFailure('operationFailed', problem));
   }
 
   /** Enabling writes to production requires the connection's `name` as confirmation. */

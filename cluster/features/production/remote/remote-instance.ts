@@ -1,6 +1,6 @@
 /** Starts a local console server for a remote ensemble. */
 
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { privateMessageBytesMax } from '#api/protocol.ts';
 import type { ConnectionView, MonitoredCluster } from '#api/remote/connections.ts';
 import { Scope } from '#base/scope.ts';
@@ -14,6 +14,7 @@ import {
   type BackupHost,
   ConnectionBackups,
 } from '#features/production/outage/backups/connection-backups.ts';
+import { ObservationRecord } from '#features/production/outage/observed-data/observation-record.ts';
 import type { TerminalAccess } from '#features/shared/terminal/terminal-service.ts';
 import type { ClientsHost } from '#features/shared/workload/clients-process.ts';
 import { GameDayService } from './game-day/game-day-service.ts';
@@ -74,10 +75,8 @@ export async function openRemote(
   scope.add(async () => tunnel?.close());
   const ensemble = new RemoteEnsemble(connection, target, parts.onReadOnly);
   scope.add(() => ensemble.close());
-  const incidents = context.diagnosis?.incidents;
-  if (incidents !== undefined)
-    ensemble.monitor.hasRestoredSince = (sinceMs) =>
-      hasRestoredSince(incidents, { connectionId: connection.id, sinceMs });
+  // An address without a saved connection may lead to another ensemble each time.
+  if (connection.id !== '') await rememberObservations(ensemble, parts.named ?? connection, context);
   const undoFolder = undoFolderOf(parts.named ?? connection, instancesFolder);
   const tree = new RemoteTree({ ...treeAccess(ensemble), undoFolder }, context);
   scope.add(() => tree.close());

@@ -14,10 +14,12 @@ import { moreStats, parseServerState } from './server-stats.ts';
 /** `mntr` has hundreds of lines, so fast polling does not repeat it each time. */
 const metricsAgeMsMax = 900;
 
-/** The responses of a server that reported statistics. Times are monotonic. */
+/** The responses of a server that reported statistics. `atMs` and `metricsAtMs` are monotonic. */
 export interface ServerSample {
   readonly srvr: ServerStatus;
   readonly atMs: number;
+  /** When the request was sent, on the clock that other processes also read. */
+  readonly askedAtMs: number;
   /** Empty if `mntr` is unavailable. */
   readonly metrics: Metrics;
   readonly metricsAtMs: number;
@@ -119,7 +121,7 @@ async function observe(
   before: PolledServer,
   metricsExpiredAtMs: number,
 ): Promise<Pick<PolledServer, 'state' | 'sample' | 'serverId'>> {
-  const startedMs = performance.now();
+  const [startedMs, askedAtMs] = [performance.now(), Date.now()];
   const response = await words.read('srvr');
   const atMs = performance.now();
   if (!response.ok) {
@@ -142,7 +144,7 @@ async function observe(
     isContinued ? before.serverId : readServerId(words),
   ]);
   const stats: RemoteServerStats = { ...state, perSecond, more: moreStats(metrics.metrics) };
-  return { state: stats, sample: { ...metrics, srvr, atMs }, serverId };
+  return { state: stats, sample: { ...metrics, srvr, atMs, askedAtMs }, serverId };
 }
 
 async function readMetrics(words: ServerWords): Promise<Pick<ServerSample, 'metrics' | 'metricsAtMs'>> {

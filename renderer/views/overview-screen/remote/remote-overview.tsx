@@ -18,6 +18,7 @@ import { DiagnoseOutage } from '../../incidents-screen/diagnose-outage.tsx';
 import { ObservedAccount } from '../../shared/account/observed-account.tsx';
 import { ApplicationSummary } from '../../shared/applications/application-summary.tsx';
 import { CommandError } from '../../shared/commands/command-error.tsx';
+import { ConfirmButton } from '../../shared/commands/confirm-button.tsx';
 import { useCommand } from '../../shared/commands/use-command.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
 import { ServerText } from '../../shared/text/server-text.tsx';
@@ -53,6 +54,9 @@ function Picture({ remote }: { readonly remote: RemoteEnsembleView }) {
   const t = useTranslate();
   const fitted = useTimeline(undefined);
   const { servers, findings } = remote;
+  const loss = findings.find(({ kind }) => kind === 'zxidDecreased');
+  // The account has no loss that has happened before the connection was opened.
+  const isInAccount = fitted.lanes?.observed?.opening?.severity === 'data';
   const hasFailure =
     findings.some(({ impact }) => impact !== 'nothing') || fitted.lanes?.observed !== undefined;
   return (
@@ -60,6 +64,11 @@ function Picture({ remote }: { readonly remote: RemoteEnsembleView }) {
       <h2 className="sr-only">{t('nav.overview')}</h2>
       <TunnelBanner remote={remote} />
       <ProblemBanner remote={remote} />
+      {loss !== undefined && fitted.lanes !== undefined && !isInAccount && (
+        <Banner tone="bad" action={<AcceptLoss />}>
+          <ServerText text={loss.what} />
+        </Banner>
+      )}
       <RingAndAccount
         ring={<RemoteRing remote={remote} />}
         account={
@@ -67,7 +76,7 @@ function Picture({ remote }: { readonly remote: RemoteEnsembleView }) {
             fitted={fitted}
             note={t('account.remoteNote')}
             action={hasFailure && <DiagnoseOutage remote={remote} />}
-            aside={remote.health.dataLoss && <DismissLoss />}
+            aside={remote.health.dataLoss && isInAccount && <AcceptLoss />}
           >
             <RemoteFindings findings={findings} />
           </ObservedAccount>
@@ -81,15 +90,16 @@ function Picture({ remote }: { readonly remote: RemoteEnsembleView }) {
   );
 }
 
-function DismissLoss() {
+function AcceptLoss() {
   const t = useTranslate();
-  const { state, send } = useCommand('remote.dismissLoss');
   return (
-    <div className="mt-1 shrink-0">
-      <Button className="text-xs!" onClick={() => void send({})}>
-        {t('account.dismiss')}
-      </Button>
-      <CommandError state={state} />
+    <div className="mt-1 shrink-0 *:text-xs!">
+      <ConfirmButton
+        name="remote.dismissLoss"
+        input={{}}
+        label={t('remote.acceptLoss')}
+        question={t('remote.acceptLossQuestion')}
+      />
     </div>
   );
 }

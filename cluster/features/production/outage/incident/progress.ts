@@ -80,6 +80,7 @@ export class Progress {
 
   /** Saves the state in which a step has left its server, so that it is known after a crash. */
   recordStep(action: PlanStep['action'], isTarget: (server: IncidentServer) => boolean): void {
+    if (action === 'install') this.update({ restoredAtMs: Date.now() });
     const lastState = statesAfter[action];
     if (lastState !== undefined)
       this.update({ servers: this.value.servers.map((it) => (isTarget(it) ? { ...it, lastState } : it)) });

@@ -8,6 +8,7 @@ import type { RemoteFinding, RemoteHealth, RemoteStatus } from '#api/remote/remo
 import { isLoginProblem } from '#api/remote/session-problem.ts';
 import { impacts } from '#api/runbook/runbook.ts';
 import { majorityOf } from '#base/majority.ts';
+import { timestampText } from '#base/timestamp.ts';
 import { connectionAdvice } from '#client/connection-failure.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { adviceMessages } from '#i18n/messages/advice.en.ts';
@@ -23,6 +24,8 @@ import type { ServerWords } from './server-words.ts';
 export interface FindingInput extends IdentifiedEnsemble, Pick<RemoteStatus, 'session' | 'hasRoot'> {
   readonly health: RemoteHealth;
   readonly chroot: string;
+  /** Why the earlier observations cannot be read or saved. */
+  readonly recordProblem: DisplayText | null;
   /** The znodes of each server, if their trees differ. */
   readonly differingCounts: Parameters<typeof countsText>[0] | null;
   readonly words: readonly Pick<ServerWords, 'unavailable' | 'adminProblem'>[];
@@ -40,6 +43,7 @@ export function diagnose(input: FindingInput): readonly Omit<RemoteFinding, 'sin
     ...serviceFindings(input),
     ...sessionFindings(input),
     ...ensembleFindings(input),
+    ...dataFindings(input),
     ...input.servers.flatMap((server) => memberFindings(server, input)),
     ...configurationFindings(input),
     ...accessFindings(input),
@@ -145,9 +149,23 @@ function* ensembleFindings({
       todo: messages.votersNotSyncedAdvice,
     };
   }
+}
+
+const lossTexts = {
+  zxid: messages.zxidDecreased,
+  znodes: messages.znodesDecreased,
+  history: messages.historyReplaced,
+};
+
+function* dataFindings({ health, recordProblem }: FindingInput): Generator<MonitorFinding> {
+  if (recordProblem !== null) {
+    const what = messages.recordUnusable({ problem: recordProblem });
+    yield { kind: 'recordUnusable', impact: 'members', what, todo: messages.recordUnusableAdvice };
+  }
   if (health.dataLoss !== undefined) {
-    const { measure, isRestore, from, to } = health.dataLoss;
-    const what = (measure === 'zxid' ? messages.zxidDecreased : messages.znodesDecreased)({ from, to });
+    const { measure, isRestore, from, to, before } = health.dataLoss;
+    const seen = { time: timestampText(before.atMs), count: before.znodes };
+    const what = messages.lossSince({ what: lossTexts[measure]({ from, to }), ...seen });
     const todo = isRestore ? messages.restoredAdvice : messages.zxidDecreasedAdvice;
     yield { kind: 'zxidDecreased', impact: 'clients', what, todo };
   }

@@ -182,13 +182,13 @@ describe('the evidence for "healthy"', () => {
     expect(monitor.health.level).toBe('degraded');
   });
 
-  it('takes one session per server and one more, and is not gathered again at the next poll', async () => {
+  it('takes one session per server and two more, and is not gathered again at the next poll', async () => {
     const { poll } = await monitorOf(three);
     await poll();
     const { health, servers } = await poll();
     expect(health).toMatchObject({ level: 'healthy', working: 3, total: 3, tolerance: 1 });
     expect(servers.map(({ standing }) => standing)).toEqual(Array(3).fill('confirmed'));
-    expect(started.map(({ handshakes }) => handshakes)).toEqual([2, 1, 1]);
+    expect(started.map(({ handshakes }) => handshakes)).toEqual([3, 1, 1]);
   });
 
   it('includes equal znode counts at the same zxid, from the first poll', async () => {
@@ -375,14 +375,14 @@ describe('timeline', () => {
     expect((await poll()).health).toMatchObject({ level: 'degraded', dataLoss: { isRestore: false } });
     expect(read().observed?.opening).toMatchObject({ severity: 'data', isResolved: false });
     expect(read().marks.map(({ label }) => String(label))).toContain('Data went back');
-    monitor.lanes.dismissLosses();
+    monitor.acceptLoss();
     expect(monitor.health.level).toBe('healthy');
     expect(read().observed?.opening).toMatchObject({ severity: 'data' });
   });
 
   it('calls a return to older data a restore if Muster has made it', async () => {
     const { monitor, server, poll } = await monitorOf(['standalone'], { hasConfig: false });
-    monitor.hasRestoredSince = async () => true;
+    monitor.regressions.hasRestoredSince = async () => true;
     await poll();
     server(1).responses = { srvr: srvrText('standalone', { zxid: '0x2' }) };
     expect((await poll()).health.dataLoss).toMatchObject({ isRestore: true });

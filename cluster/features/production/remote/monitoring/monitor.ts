@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { healthAgeMsMax, isOutage } from '#api/remote/connection-rules.ts';
-import type { DataLoss, RemoteFinding, RemoteHealth, RemoteStatus } from '#api/remote/remote-status.ts';
+import type { RemoteFinding, RemoteHealth, RemoteStatus } from '#api/remote/remote-status.ts';
 import { zxidsPerEpoch } from '#control/drivers/zookeeper/server-report.ts';
 import { EventHistory } from '#control/supervisor/event-history.ts';
 import type { ConnectionTarget } from '#features/production/connections/connection-target.ts';
@@ -18,7 +18,7 @@ import { epochOf, servingStats } from '../server-stats.ts';
 import { RegressionDetector } from './data-regression.ts';
 import { EventDetector, isFirstAssessment } from './events.ts';
 import { diagnose, recentMinutes } from './findings.ts';
-import { assessHealth, digestMismatchMetric, leaderOf, syncedVoters } from './health.ts';
+import { assessHealth, digestMismatchMetric, syncedVoters } from './health.ts';
 import { type IdentifiedEnsemble, identifyServers, ownServers } from './identify.ts';
 import type { LocalNetwork } from './local-network.ts';
 import { MetricSampler } from './metrics.ts';
@@ -41,20 +41,15 @@ export class EnsembleMonitor {
   matched: IdentifiedEnsemble;
   /** Set while the ensemble is monitored continuously. A single poll reports only what it has found. */
   network: LocalNetwork | null = null;
-  /** Whether Muster has replaced the servers' data since that time. */
-  hasRestoredSince = async (_sinceMs: number) => false;
+  readonly regressions: RegressionDetector;
   #health: RemoteHealth;
-  readonly #regressions = new RegressionDetector();
-  /** The last time at which a leader was seen to serve. */
-  #servedAtMs = 0;
-  /** Settles once it is known whether the latest loss was a restore. */
-  #classifying: Promise<void> | null = null;
   readonly #prober: Prober;
   readonly #chroot: string;
   readonly #detector = new EventDetector();
   readonly #sampler = new MetricSampler();
   #findingsSinceMs = new Map<string, number>();
-  #unreportedDecrease: DataLoss | null = null;
+  /** A loss that was found until then has its event, or precedes this monitor. */
+  #reportedUntilMs = Date.now() - 1;
   #counts = noCounts;
   #votersSeen = 0;
   #updatedMs = Number.NEGATIVE_INFINITY;
@@ -64,6 +59,7 @@ export class EnsembleMonitor {
     this.poller = poller;
     this.#chroot = target.chroot;
     this.#prober = new Prober(target);
+    this.regressions = new RegressionDetector(target);
     this.matched = this.#identify();
     const total = poller.latest.length;
     this.#health = { level: 'unknown', working: 0, total, tolerance: null, sinceMs: Date.now() };
@@ -81,10 +77,12 @@ export class EnsembleMonitor {
       this.network !== null && checkedAtMs !== null && Date.now() - checkedAtMs > healthAgeMsMax;
     const health = isOutdated ? { ...this.#unknown('outdated'), sinceMs: checkedAtMs } : this.#health;
     const { dataLoss, stoppedAtMs } = this.lanes;
+    const isHealthy = health.level === 'healthy';
     return {
       ...health,
+      ...(isHealthy && this.regressions.record.isUnreadable && { level: 'unverified' }),
       ...(isOutage(health.level) && stoppedAtMs !== null && { stoppedAtMs }),
-      ...(dataLoss !== null && { dataLoss, level: health.level === 'healthy' ? 'degraded' : health.level }),
+      ...(dataLoss !== null && { dataLoss, level: isHealthy ? 'degraded' : health.level }),
     };
   }
 
@@ -99,12 +97,14 @@ export class EnsembleMonitor {
     await this.poller.poll();
     // The sessions of a probe are transactions, which would hide the last zxid of the previous epoch.
     this.#checkData();
-    await this.#classifying;
+    await this.regressions.classifying;
     if (await this.#prober.refresh(this.poller.latest)) await this.#compareCounts();
+    await this.#sampleData();
   }
 
   /** Opens a session on each server that the last poll found, however recent the previous probe is. */
   async probe(): Promise<void> {
+    this.#checkData();
     await this.#prober.probe(this.poller.latest);
     // A server compares its digest with the leader's only in a transaction, such as those of the probe's sessions.
     if (this.poller.latest.some(({ sample }) => sample?.metrics.has(digestMismatchMetric))) {
@@ -112,6 +112,14 @@ export class EnsembleMonitor {
       await this.poller.poll();
     }
     await this.#compareCounts();
+    await this.#sampleData();
+  }
+
+  /** The acceptance also counts in every other process, and in the incidents of these servers. */
+  acceptLoss(): void {
+    const { record } = this.regressions;
+    record.acceptLoss();
+    this.lanes.followLoss(record.read().loss?.report ?? null);
   }
 
   /** Evaluates the responses received so far. */
@@ -128,8 +136,10 @@ export class EnsembleMonitor {
       ? this.#unknown('offline')
       : assessHealth({ ...this.matched, votersSeen: this.#votersSeen, haveTreesDiverged });
     this.#checkData();
-    const events = this.#detector.next({ servers, health, atMs, decrease: this.#unreportedDecrease });
-    this.#unreportedDecrease = null;
+    const loss = this.lanes.dataLoss;
+    const decrease = loss?.measure === 'zxid' && loss.atMs > this.#reportedUntilMs ? loss : null;
+    this.#reportedUntilMs = decrease?.atMs ?? this.#reportedUntilMs;
+    const events = this.#detector.next({ servers, health, atMs, decrease });
     const { level, sinceMs, changedAtMs: previousChangeMs } = this.#health;
     const isUnchanged =
       previousChangeMs === undefined ? events.every(isFirstAssessment) : events.length === 0;
@@ -163,25 +173,15 @@ export class EnsembleMonitor {
   }
 
   #checkData(): void {
-    const { servers } = this.#identify();
-    const atMs = Date.now();
     const { level } = this.#health;
-    const found = this.#regressions.next(servers, {
-      isDown: level === 'noQuorum' || level === 'unreachable',
-    });
-    const sinceMs = this.#servedAtMs;
-    if (leaderOf(servers) !== null) this.#servedAtMs = atMs;
-    if (found === null) return;
-    const loss = { ...found, atMs, isRestore: false };
-    if (found.measure === 'zxid') this.#unreportedDecrease = loss;
-    this.lanes.addLoss(loss);
-    this.#classifying = this.hasRestoredSince(sinceMs)
-      .then((isRestore) => {
-        loss.isRestore = isRestore;
-      })
-      .finally(() => {
-        this.#classifying = null;
-      });
+    const isDown = level === 'noQuorum' || level === 'unreachable';
+    this.regressions.compare(this.#identify().servers, { isDown });
+    this.lanes.followLoss(this.regressions.record.read().loss?.report ?? null);
+  }
+
+  async #sampleData(): Promise<void> {
+    await this.regressions.sample(this.#identify());
+    await this.regressions.classifying;
   }
 
   #identify(): IdentifiedEnsemble {
@@ -224,6 +224,7 @@ export class EnsembleMonitor {
       ...client,
       words: this.poller.words,
       chroot: this.#chroot,
+      recordProblem: this.regressions.record.problem,
       differingCounts: differingCounts(this.#counts),
       recent: this.eventHistory.after(0).filter(({ atMs }) => nowMs - atMs < recentMinutes * 60_000),
     });

@@ -12,13 +12,8 @@ export async function hasRestoredSince(
   for (const { id } of all.filter((incident) => incident.connectionId === connectionId)) {
     const read = await incidents.execute({ name: 'incident.read', input: { id } });
     if (!read.ok) continue;
-    const { earlierPhases, plan, events } = incidentCommands['incident.read'].output.parse(
-      read.value,
-    ).progress;
-    const hasRepaired = [...earlierPhases, ...(plan?.phases ?? [])].some(
-      ({ name, state }) => name === 'repair' && state === 'done',
-    );
-    if (hasRepaired && events.some(({ atMs }) => atMs >= sinceMs)) return true;
+    const { restoredAtMs = 0 } = incidentCommands['incident.read'].output.parse(read.value).progress;
+    if (restoredAtMs >= sinceMs) return true;
   }
   return false;
 }

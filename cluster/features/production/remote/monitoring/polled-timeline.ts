@@ -71,12 +71,8 @@ export class PolledTimeline {
   /** When Muster's session was granted again. It is null while there is no session, and 0 before the first loss. */
   #sessionReturnedAtMs: number | null = 0;
   #losses: readonly DataLoss[] = [];
-  #dismissedUntilMs = 0;
-
-  /** The first loss that is not dismissed, because the data that it had is the most complete. */
-  get dataLoss(): DataLoss | null {
-    return this.#losses.find(({ atMs }) => atMs > this.#dismissedUntilMs) ?? null;
-  }
+  /** The loss that nobody has accepted. */
+  dataLoss: DataLoss | null = null;
 
   /** The start of the present stop of the writes. */
   get stoppedAtMs(): number | null {
@@ -87,12 +83,11 @@ export class PolledTimeline {
     );
   }
 
-  addLoss(loss: DataLoss): void {
-    this.#losses = [...this.#losses, loss].slice(-lossesMax);
-  }
-
-  dismissLosses(): void {
-    this.#dismissedUntilMs = this.#losses.at(-1)?.atMs ?? 0;
+  /** A loss stays on the timeline after it is accepted. */
+  followLoss(open: DataLoss | null): void {
+    this.dataLoss = open;
+    if (open !== null)
+      this.#losses = [...this.#losses.filter(({ atMs }) => atMs !== open.atMs), open].slice(-lossesMax);
   }
 
   sessionLost(atMs: number, address: string): void {
@@ -255,16 +250,20 @@ export class PolledTimeline {
         { kind: 'fault', atMs, members: [member], label: asTitle(text), text: asSentence(text), by: null },
       ];
     });
-    const lossMarks = this.#losses.map((loss): LaneMark => {
-      const label = loss.isRestore ? openingMessages.restoredMark : openingMessages.wentBackMark;
-      return { kind: 'fault', atMs: loss.atMs, members: [], label, text: asSentence(label), by: null };
-    });
+    // The lanes say nothing about a loss that has happened before they began.
+    const { fromMs: startMs } = this.#lanes.recorded(nowMs);
+    const lossMarks = this.#losses
+      .filter(({ atMs }) => atMs > startMs)
+      .map((loss): LaneMark => {
+        const label = loss.isRestore ? openingMessages.restoredMark : openingMessages.wentBackMark;
+        return { kind: 'fault', atMs: loss.atMs, members: [], label, text: asSentence(label), by: null };
+      });
     return readObservedLanes(this.#lanes, input, {
       voterCount: this.#voterCount,
       known: ({ fromMs }) => ({
-        // A later failure does not hide a loss that has not been dismissed.
+        // A later failure does not hide a loss that has not been accepted.
         consequences: this.#losses
-          .filter(({ atMs }) => atMs >= fromMs || atMs > this.#dismissedUntilMs)
+          .filter(({ atMs }) => atMs >= fromMs || atMs === this.dataLoss?.atMs)
           .map((loss) => ({
             severity: 'data',
             text: dataLossText(loss),
