@@ -37,6 +37,7 @@ export const consoleWording = new Map<
   ['incident.repeatCommand', messages.thenContinue],
   ['membershipPlan.confirm', membershipPlanMessages.confirmInConsole],
   ['verdict.repeated', verdictMessages.repeatedInConsole],
+  ['verdict.orAddBackup', verdictMessages.orAddBackupInConsole],
   ['restart.afterLoss', restartMessages.afterLossInConsole],
   ['restart.testPort', restartMessages.testPortInConsole],
   ['restart.offerWithout', restartMessages.offerWithoutInConsole],

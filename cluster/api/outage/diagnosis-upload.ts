@@ -36,7 +36,12 @@ export type UploadedFile = z.infer<typeof uploadedFile>;
  * A null `id` creates an incident. The files are more of the `current` evidence, were collected after a repair
  * (`next`), or are a `backup` whose data must be kept.
  */
-const uploadTarget = z.object({ id: incidentId.nullable(), role: z.enum(['current', 'next', 'backup']) });
+const uploadTarget = z.object({
+  id: incidentId.nullable(),
+  role: z.enum(['current', 'next', 'backup']),
+  /** The name of the connection in whose console a new incident is created. */
+  connection: z.string().max(40).optional(),
+});
 export type UploadTarget = z.infer<typeof uploadTarget>;
 
 /** With `open`, the files and these local paths are opened as data directories in a console of their own. */

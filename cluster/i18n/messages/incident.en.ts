@@ -42,6 +42,11 @@ export const incidentMessages = defineMessages('incident', {
   comparing: 'Comparing the data',
   startingCopies: 'Copying the files and starting local servers',
   checkingCopies: 'Reading the znodes of every server',
+  evidenceEmpty: 'The new evidence says nothing about any server, so nothing in this incident has changed.',
+  evidenceLacks: 'The new evidence says nothing about {servers}, so nothing in this incident has changed.',
+  unusedFile: '{file}: {reason}.',
+  collectOnceMore: 'Collect all servers again, and read the output of each command.',
+  evidenceSetAside: 'These files are now in {folder}.',
   undiagnosed: 'Not yet diagnosed',
   noCause: 'No cause found',
   sampleTitle: 'Sample outage',
@@ -166,6 +171,11 @@ export const incidentErrors = defineErrors('incident', {
     code: 'refused',
     what: 'There is no new evidence in {folder}.',
     todo: 'Run the commands of this phase, or add the new files as evidence from after the repair.',
+  },
+  emptyFiles: {
+    code: 'refused',
+    what: 'The added files are empty, so nothing in this incident has changed.',
+    todo: 'Collect them again, and read the output of each command.',
   },
   needsData: {
     code: 'refused',

@@ -21,6 +21,13 @@ export const verdictMessages = defineMessages('verdict', {
     'The data is older than what a client has seen. According to {source}, {server} refused a client that had seen zxid {zxid}, but the files of all servers end at {end}.',
   collectedLater:
     'The data is older than an earlier collection. At {source}, {server} had reached zxid {zxid}, but the files of all servers end at {end}.',
+  olderDataTitle: 'Data went back',
+  servedLater:
+    'The ensemble has lost data. At {time}, the connection {name} saw {count} znodes at zxid {zxid}.',
+  filesLackIt: 'The collected files lack that transaction, and hold {count} znodes.',
+  olderSinceThen: 'It has seen older data since then.',
+  orAddBackup: 'If there are none, add a backup with `--verify PATH`.',
+  orAddBackupInConsole: 'If there are none, add a backup as evidence.',
   findNewerData:
     'Look for the newer files: a volume in `/etc/fstab` that is not mounted at {folders}, or an earlier `dataDir` or `dataLogDir`. Stop any running server, and then mount the volume or correct the setting.',
   servesOlderData: 'Clients of {servers} now get that older data.',

@@ -20,6 +20,12 @@ export const verdict: Translation<typeof verdictMessages> = {
     '数据比客户端见过的更旧。根据 {source}，{server}拒绝了一个见过 zxid {zxid} 的客户端，但所有服务器的文件都止于 {end}。',
   collectedLater:
     '数据比先前的一次收集更旧。在 {source}，{server}曾达到 zxid {zxid}，但所有服务器的文件都止于 {end}。',
+  olderDataTitle: '数据回退',
+  servedLater: '集群丢失了数据。在 {time}，连接 {name} 看到 {count} 个 znode，zxid 为 {zxid}。',
+  filesLackIt: '收集到的文件缺少该事务，其中有 {count} 个 znode。',
+  olderSinceThen: '此后它看到的是更旧的数据。',
+  orAddBackup: '如果没有，请用 `--verify PATH` 添加一个备份。',
+  orAddBackupInConsole: '如果没有，请将一个备份添加为证据。',
   findNewerData:
     '请查找较新的文件：`/etc/fstab` 中未挂载到 {folders} 的卷，或先前的 `dataDir`、`dataLogDir`。请先停止正在运行的服务器，再挂载该卷或更正设置。',
   servesOlderData: '{servers} 的客户端现在得到的是这些较旧的数据。',

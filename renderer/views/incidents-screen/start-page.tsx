@@ -24,9 +24,9 @@ import { incidentRoute } from './use-incident.ts';
 export function StartPage() {
   const t = useTranslate();
   const { navigate } = useOperations();
-  const { add, isDragging } = useUpload({ id: null, role: 'current' });
   const sample = useCommand('incident.sample');
   const connection = useConnections().saved.find(({ isAsked }) => isAsked);
+  const { add, isDragging } = useUpload({ id: null, role: 'current', connection: connection?.name });
   const [isNaming, setNaming] = useState(false);
   const openSample = async () => {
     const opened = await sample.send({});

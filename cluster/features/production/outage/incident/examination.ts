@@ -9,11 +9,13 @@ import { replaceFile } from '#engine/runtime/durable-file.ts';
 import { attachMessageKeys } from '#i18n/envelope.ts';
 import { type DisplayText, uniqueTexts } from '#i18n/message.ts';
 import { incidentMessages as messages } from '#i18n/messages/incident.en.ts';
+import { verdictMessages } from '#i18n/messages/verdict.en.ts';
 import type { Examination } from '../diagnosis/analysis/analyze.ts';
 import type { DecisionOptions } from '../diagnosis/situation/plan-context.ts';
 import type { ChosenRepair } from '../repair-plan/choose-repair.ts';
 import { shortId } from '../repair-plan/losses.ts';
 import { memberName } from '../repair-plan/names.ts';
+import { olderDataLoss, openOlderData } from '../repair-plan/older-data.ts';
 import { printedPhases } from '../repair-plan/phase-text.ts';
 import { type PlanContext, planId } from '../repair-plan/plan.ts';
 import { repairIdOf } from '../runner/repair-marker.ts';
@@ -80,8 +82,13 @@ export function saveExamination(
   const isSamePlan =
     before.latest === latest && repair !== null && incident.state.planned?.id === planId(repair);
   incident.update({ planned: repair && plannedState(incident, repair, context) });
+  // A cause that has ended belongs to an earlier outage in the same logs.
+  const isOnlyLoss = diagnosis.verdict !== 'active' && olderDataLoss(context) !== undefined;
   const isOutage =
-    [null, latest].includes(before.outage) || (!before.hasChanges && diagnosis.verdict === 'active');
+    [null, latest].includes(before.outage) ||
+    (!before.hasChanges && diagnosis.verdict === 'active') ||
+    (isOnlyLoss && openOlderData(context) !== undefined);
+  const title = isOnlyLoss ? verdictMessages.olderDataTitle : (causes[0]?.title ?? null);
   const plan = repair && diagnosis.plan && planOf(repair, diagnosis.plan, context, outline);
   for (const phase of isSamePlan ? (plan?.phases ?? []) : [])
     if (before.plan?.phases.some(({ name, state }) => name === phase.name && state === 'ticked'))
@@ -89,7 +96,7 @@ export function saveExamination(
   const wasBegun = before.plan?.phases.some(({ state }) => state !== 'pending');
   incident.progress.update(
     {
-      ...(isOutage && { outage: latest, title: causes[0]?.title ?? null }),
+      ...(isOutage && { outage: latest, title }),
       latest,
       revision: before.revision + 1,
       activity: null,

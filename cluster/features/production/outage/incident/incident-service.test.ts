@@ -45,7 +45,7 @@ function inProcessJobs(log: unknown[]): SpawnPort {
       task.kind === 'hosts' && task.connection !== undefined ? `hosts as ${task.connection}` : task.kind,
     );
     try {
-      if (task.kind === 'files') return await examineFiles(incident, task.collection, task.backups);
+      if (task.kind === 'files') return await examineFiles(incident, task);
       if (task.kind === 'sample') return await fillSample(incident);
       log.push(
         await consoleOperator(incident.progress, replies, new AbortController().signal).approve(

@@ -134,7 +134,8 @@ export class IncidentService implements ConsoleIncidents {
 
   addFiles(source: string, target: UploadTarget): Outcome<{ readonly id: string }> {
     return catchFileErrors(async () => {
-      const id = target.id ?? Incident.create(this.#options.folder, {}).id;
+      const id =
+        target.id ?? Incident.create(this.#options.folder, { connection: target.connection ?? null }).id;
       const added = await this.#change(id, (incident) => addFiles(incident, source, target.role));
       return added.ok ? ok({ id }) : added;
     });

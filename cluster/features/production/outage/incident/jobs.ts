@@ -1,7 +1,7 @@
 /** The jobs of an incident. They read whole data directories, so they never run in the process of a console. */
 import { z } from 'zod';
 import { copiesComparison } from '#api/outage/data-copies.ts';
-import { collectionName, incidentAnswer, restartSelection } from '#api/outage/incidents.ts';
+import { collectionName, incidentAnswer, restartSelection, runEnding } from '#api/outage/incidents.ts';
 import { connectionSettings } from '#api/remote/connections.ts';
 import { defineJobs } from '#control/jobs/jobs.ts';
 
@@ -10,7 +10,13 @@ export type RehearsalEnsemble = z.infer<typeof rehearsalEnsemble>;
 
 const task = z.discriminatedUnion('kind', [
   /** This task only diagnoses. `sample` first generates the evidence. */
-  z.object({ kind: z.literal('files'), collection: collectionName, backups: z.array(z.string()) }),
+  z.object({
+    kind: z.literal('files'),
+    collection: collectionName,
+    backups: z.array(z.string()),
+    /** The ending that the incident keeps if the files say nothing. */
+    ending: runEnding.nullable(),
+  }),
   z.object({ kind: z.literal('sample') }),
   z.object({
     kind: z.literal('hosts'),

@@ -1,5 +1,5 @@
 /** Records what a person does without a run: ticks, decisions and added files. Each function needs the incident's lock. */
-import { existsSync, mkdirSync, readdirSync, renameSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, renameSync, statSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import type { CommandInput } from '#api/commands.ts';
 import type { ApiError } from '#api/errors.ts';
@@ -14,7 +14,8 @@ import type { IncidentTask } from './jobs.ts';
 /** The job that must follow, if any. */
 export type NextTask = Result<IncidentTask | null, ApiError>;
 
-const diagnose = (collection: string): NextTask => ok({ kind: 'files', collection, backups: [] });
+const diagnose = ({ progress }: Incident, collection: string, backups: string[] = []): NextTask =>
+  ok({ kind: 'files', collection, backups, ending: progress.value.ending });
 const latestOf = ({ progress }: Incident) => progress.value.latest ?? 'files';
 
 /** The next evidence shows the servers after the current plan. */
@@ -44,8 +45,7 @@ export function tick(incident: Incident, { phase, isDone }: CommandInput<'incide
     if (collection === undefined || !existsSync(join(folder, collection)))
       return fail(incidentErrors.notCollected({ folder }));
     incident.keepEvidence();
-    leavePlan(incident);
-    return diagnose(collection);
+    return diagnose(incident, collection);
   }
   incident.keepEvidence();
   incident.record('decision', { phase, isTicked: isDone });
@@ -79,7 +79,7 @@ export function recordDecision(
     confirmed: [...state.confirmed, ...(confirm === null ? [] : [confirm])],
     appliedSurvivor: isNewSurvivor ? null : state.appliedSurvivor,
   });
-  return diagnose(latestOf(incident));
+  return diagnose(incident, latestOf(incident));
 }
 
 /** Every server has a `zookeeper.log`, so a name that is taken goes into `set-b`, `set-c` and so on. */
@@ -92,15 +92,21 @@ function moveInto(parent: string, source: string): string {
   return join(folder, basename(source));
 }
 
+function hasContent(path: string): boolean {
+  const stats = statSync(path);
+  return stats.isDirectory()
+    ? readdirSync(path).some((name) => hasContent(join(path, name)))
+    : stats.size > 0;
+}
+
 export function addFiles(incident: Incident, source: string, role: UploadTarget['role']): NextTask {
-  if (role === 'next') {
-    incident.keepEvidence();
-    leavePlan(incident);
-  }
+  if (incident.progress.value.latest !== null && !hasContent(source))
+    return fail(incidentErrors.emptyFiles());
+  if (role === 'next') incident.keepEvidence();
   const collection = role === 'next' ? basename(incident.nextCollection().folder) : latestOf(incident);
   const parent = join(incident.folder, role === 'backup' ? 'backups' : collection);
   const paths = readdirSync(source).map((name) =>
     relative(incident.folder, moveInto(parent, join(source, name))),
   );
-  return ok({ kind: 'files', collection, backups: role === 'backup' ? paths : [] });
+  return diagnose(incident, collection, role === 'backup' ? paths : []);
 }

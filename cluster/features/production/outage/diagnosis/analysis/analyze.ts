@@ -7,7 +7,7 @@ import { escapeControls } from '#base/command-text.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { diagnosisMessages as messages, diagnosisTitles as titles } from '#i18n/messages/diagnosis.en.ts';
 import { type ChosenRepair, chooseRepair } from '../../repair-plan/choose-repair.ts';
-import { openOlderData } from '../../repair-plan/older-data.ts';
+import { olderDataLoss } from '../../repair-plan/older-data.ts';
 import {
   adviceSteps,
   evidenceSteps,
@@ -67,10 +67,11 @@ export async function analyze(evidence: Evidence, options: PlanOptions): Promise
   const findings = withOwnStops(found, options).slice(0, causesMax);
   const active = findings.filter(({ isActive }) => isActive);
   const { context: given, faultOf } = planContext(current, evidence, active, options);
+  const older = olderDataLoss(given);
   const isCompared =
     given.earlier !== null ||
     isMixed ||
-    openOlderData(given) !== undefined ||
+    (older !== undefined && (!older.isAccepted || given.confirmed.includes(older.id))) ||
     given.members.some(lacksVolume);
   const isDataVerified = isCompared ? verificationFailures(given).length === 0 : null;
   const needsPlan = active.length > 0 || isDataVerified === false || hasFaultWithoutCause(given);

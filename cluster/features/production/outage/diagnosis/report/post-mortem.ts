@@ -112,8 +112,10 @@ export function postMortemSections(
   incident: ReportedIncident,
 ): Readonly<Record<'summary' | 'cleanUp' | 'details', readonly Section[]>> {
   const { progress, rehearsal, latest } = incident;
+  // Beside a verdict on the data, a cause that has ended belongs to an earlier outage.
+  const shown = outage.verification === null ? outage.verdict : 'active';
   const causes = outage.causes.filter(
-    ({ consequenceOf, state }) => consequenceOf === null && state === outage.verdict,
+    ({ consequenceOf, state }) => consequenceOf === null && state === shown,
   );
   const { ending, plan, events } = progress;
   const checked = rehearsal?.progress.check;

@@ -21,9 +21,12 @@ import {
 } from '../servers/server-list.ts';
 import { locate } from './locate.ts';
 import { assembleMembers, type MemberOptions } from './members.ts';
+import { type ConnectionFacts, withObservedSigns } from './observed-signs.ts';
 import { unfinishedRepairsOf } from './process-facts.ts';
 
 export interface DecisionOptions extends MemberOptions {
+  /** What the saved connections of these servers have observed. */
+  readonly observed?: readonly ConnectionFacts[] | undefined;
   readonly survivor?: string | undefined;
   readonly confirm?: readonly string[] | undefined;
   /** The names of the servers that this incident has stopped, and has not started since. */
@@ -84,7 +87,8 @@ export function planContext(
   const { paths, verify, folder, previewer, survivor = null, confirm = [], givenUp = [] } = options;
   const { ensemble, membership, retired } = current;
   const { faultOf, ...assembled } = assembleMembers(current, evidence, findings, options);
-  const { members, omitted } = assembled;
+  const { omitted } = assembled;
+  const members = withObservedSigns(assembled.members, ensemble, options.observed ?? []);
   const leaderEnd = members.find(({ isLeader }) => isLeader)?.data.files?.endId;
   // A folder in an archive cannot be named, and standard input cannot be read again.
   const nameable = (path: string) =>
@@ -107,6 +111,7 @@ export function planContext(
   const context: PlanContext = {
     ...options,
     ...assembled,
+    members,
     retired: retired.map((server) => ({
       id: server.id,
       name: collected(server, 'name') ?? escapeControls(server.name),

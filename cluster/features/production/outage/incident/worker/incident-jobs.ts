@@ -68,9 +68,7 @@ async function runTask(
   if (task.kind === 'files' || task.kind === 'sample') {
     // The plan's local commands run here, and name a folder that does not exist yet.
     process.chdir(incident.folder);
-    return task.kind === 'files'
-      ? examineFiles(incident, task.collection, task.backups)
-      : fillSample(incident);
+    return task.kind === 'files' ? examineFiles(incident, task) : fillSample(incident);
   }
   if (task.kind === 'hosts') {
     const { sources, sudo, connection, variables } = task;

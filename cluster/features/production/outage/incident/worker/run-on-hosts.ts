@@ -8,9 +8,12 @@ import { secretEnvironment } from '#control/supervisor/secret-environment.ts';
 import { examineCollections, examinePaths } from '#features/production/outage/diagnosis/worker/diagnose.ts';
 import { collectHosts } from '#features/production/outage/hosts/collect-hosts.ts';
 import type { CommandResult } from '#features/production/outage/hosts/host.ts';
+import { ProgramRunner } from '#features/production/outage/hosts/program-runner.ts';
 import { collectForStart } from '#features/production/outage/incident/collect-for-start.ts';
 import { withCollectedZxids } from '#features/production/outage/incident/collected-zxids.ts';
+import { withObservations } from '#features/production/outage/incident/connection-observations.ts';
 import { leftoverFolderOf, withLeftovers } from '#features/production/outage/incident/judge-leftovers.ts';
+import { localEnsembleOf } from '#features/production/outage/incident/local-ensemble.ts';
 import { withBackupOffer, withdrawBackupOffer } from '#features/production/outage/incident/offer-backup.ts';
 import {
   type RecoveryEnd,
@@ -28,7 +31,7 @@ import { incidentMessages as messages } from '#i18n/messages/incident.en.ts';
 import { type EnteredHosts, enterHosts } from './enter-hosts.ts';
 import { judgeStarts } from './judge-starts.ts';
 import { withRunningLists } from './running-lists.ts';
-import { type Session, type SessionEnd, showActivity, showNotice } from './session.ts';
+import { hostOptions, type Session, type SessionEnd, showActivity, showNotice } from './session.ts';
 
 const commandTimeoutMs = 6 * 3_600_000;
 const progressPeriodMs = 1_000;
@@ -56,7 +59,15 @@ export function recoverSources(
       session,
     );
     const withBackups = session.ignoresBackups ? examine : withBackupOffer(examine, offer);
-    return ok(await runOnHosts(session, entered, withCollectedZxids(withBackups, offer)));
+    const withZxids = withCollectedZxids(withBackups, offer);
+    // The user of a local ensemble resets and restores it on purpose.
+    if (localEnsembleOf(sources) !== null) return ok(await runOnHosts(session, entered, withZxids));
+    const observing = await withObservations(withZxids, {
+      ...session,
+      reach: { hosts: entered.hosts, runner: new ProgramRunner(hostOptions(session, sudo)) },
+      notify: (text) => showNotice(session, text),
+    });
+    return ok(await runOnHosts(session, entered, observing));
   });
 }
 

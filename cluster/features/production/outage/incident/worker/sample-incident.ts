@@ -127,5 +127,5 @@ export function fillSample(incident: Incident): Outcome<null> {
       mkdirSync(dirname(path), { recursive: true });
       writeFileSync(path, content instanceof Uint8Array ? content : `${content.join('\n')}\n`);
     }
-  return examineFiles(incident, 'files');
+  return examineFiles(incident, { collection: 'files' });
 }
