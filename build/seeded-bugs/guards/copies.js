@@ -43,7 +43,7 @@ export const bugs = [
     breaks: 'a server is judged by the snapshot that it loads',
     edits: [
       {
-        file: 'cluster/features/shared/copies/select-state.ts',
+        file: 'cluster/features/shared/copies/last-part.ts',
         original: 'Number(a.isSuperseded) - Number(b.isSuperseded)',
         replacement: '0',
       },
