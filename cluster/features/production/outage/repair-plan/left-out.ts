@@ -1,6 +1,6 @@
 /** Names the transactions that the quorum goes on without, the servers that had them, and the copy that has them. */
 import type { IndexRange } from '#api/history/log.ts';
-import { includesIndex } from '#api/history/log-ranges.ts';
+import { includesIndex, mergeRanges } from '#api/history/log-ranges.ts';
 import { escapeControls } from '#base/command-text.ts';
 import { hex } from '#base/ids.ts';
 import { type DisplayText, joinText, uniqueTexts } from '#i18n/message.ts';
@@ -37,13 +37,21 @@ export const heldBranches = (situation: RepairSituation): readonly HeldBranch[] 
 ];
 
 /** A branch that awaits a decision is not left out yet. Sessions in an old log are of no consequence. */
-function isLeftOut(branch: HeldBranch, { confirmed }: RepairSituation, isFinal: boolean): boolean {
+function isLeftOut(branch: HeldBranch, situation: RepairSituation, isFinal: boolean): boolean {
+  const { confirmed, givenUp } = situation;
   const { doubt, writes, isInOldFiles, isContinuation, lacksChanges, endId, files } = branch;
   if (doubt === null) return writes.length > 0 || !isInOldFiles;
   if (confirmed.includes(endId) || (!isInOldFiles && confirmed.includes(files.endId)))
     return isContinuation || lacksChanges;
-  return isFinal && lacksChanges;
+  return isFinal && (lacksChanges || (!isContinuation && includesIndex(givenUp, branch.to)));
 }
+
+/** The transactions that a person has given up, and that no copy of a server holds. */
+export const unheldRanges = (situation: RepairSituation): readonly IndexRange[] =>
+  mergeRanges(situation.givenUp).filter(
+    ({ from, to }) =>
+      !heldBranches(situation).some((it) => isLeftOut(it, situation, true) && it.from <= from && to <= it.to),
+  );
 
 /** One sentence for each history. `isFinal`: the data is verified, so no decision or import is pending. */
 export function leftOutTexts(

@@ -1,13 +1,12 @@
 /** Decides whether one quorum of all servers serves, and has on disk, everything that was known before the repair. */
 
-import { mergeRanges } from '#api/history/log-ranges.ts';
 import { assert } from '#base/assert.ts';
 import { hex } from '#base/ids.ts';
 import { type DisplayText, joinText } from '#i18n/message.ts';
 import { membershipPlanMessages } from '#i18n/messages/membership-plan.en.ts';
 import { planMessages as messages } from '#i18n/messages/plan.en.ts';
 import { verdictMessages } from '#i18n/messages/verdict.en.ts';
-import { leftOutTexts, rangeText } from './left-out.ts';
+import { leftOutTexts, rangeText, unheldRanges } from './left-out.ts';
 import { membershipChange } from './list-consent.ts';
 import { openDiscrepancies } from './losses.ts';
 import { memberName, memberNames } from './names.ts';
@@ -66,15 +65,14 @@ function failureOf(member: Member, leader: Member, { earlier }: RepairSituation)
 
 /** Everything that a successful verification does not cover. */
 export function givenUpTexts(situation: RepairSituation): readonly DisplayText[] {
-  const { earlier, givenUp, omitted } = situation;
+  const { earlier, omitted } = situation;
+  const ranges = unheldRanges(situation).map(rangeText).join(', ');
   return [
     ...abandonedRepairTexts(situation),
     ...(olderDataLoss(situation)?.texts ?? []),
     ...(earlier?.discrepancies ?? []).map(({ what }) => what),
     ...leftOutTexts(situation, { isFinal: true }),
-    ...(givenUp.length === 0
-      ? []
-      : [messages.givenUpRanges({ ranges: mergeRanges(givenUp).map(rangeText).join(', ') })]),
+    ...(ranges === '' ? [] : [messages.givenUpRanges({ ranges })]),
     ...(omitted.length === 0 ? [] : [messages.givenUpServers({ servers: memberNames(omitted) })]),
   ];
 }
