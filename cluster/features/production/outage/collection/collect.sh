@@ -369,6 +369,12 @@ find_address() {
   case $address in *:*) host=${host:-$(printf %s "${address%:*}" | tr -d '[]')} ;; esac
   case $host in '' | 0.0.0.0 | ::) host=localhost ;; esac
   port=${port:-${address##*:}}
+  [ -z "$port" ] && [ -n "$pid" ] || return 0
+  # A running server can receive a list without its own line. It keeps its port, which the other lines may name too.
+  own_ports=$(descriptors=$(open_files) && listening_ports own_sockets 2>/dev/null)
+  for listed_port in $(logical_lines "${dynamic:-$config}" | sed -En 's/^server[.].*;(.*:)?([0-9]+).*/\2/p'); do
+    case " $own_ports" in *" $listed_port "*) port=$listed_port ;; esac
+  done
 }
 
 # Another program can have the port, so only ZooKeeper's answers count.

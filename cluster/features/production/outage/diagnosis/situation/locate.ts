@@ -140,8 +140,8 @@ function clientOf(located: Located, deployment: Deployment | undefined): Site['c
   const ofPeers =
     (located.sharesHost ? undefined : server?.manifest?.values['source']) &&
     peers.flatMap(({ manifest }) => manifest?.values['client'] ?? [])[0];
-  const port =
-    server?.settings.get('clientPort')?.value ?? line?.port ?? ofPeers?.split(':').at(-1) ?? deployment?.port;
+  const asked = (server?.manifest?.values['client'] || ofPeers)?.split(':').at(-1);
+  const port = server?.settings.get('clientPort')?.value ?? line?.port ?? asked ?? deployment?.port;
   return {
     // A collection names another address if only that one has answered.
     host:
