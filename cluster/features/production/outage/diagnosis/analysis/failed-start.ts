@@ -7,7 +7,7 @@ import { withVariables } from '../containers/name-variables.ts';
 import type { CauseFinding } from '../rules/cause-rule.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import { entriesOf } from '../servers/group.ts';
-import { evidenceOf, hasResponded, statusOf } from '../servers/queries.ts';
+import { evidenceOf, hasResponded, signsOf, statusOf } from '../servers/queries.ts';
 import { collected } from '../servers/running-state.ts';
 import { findCauses } from './findings.ts';
 import { type FrequentWarning, type IsNew, warningsAboutJoining } from './frequent-warnings.ts';
@@ -74,6 +74,13 @@ function quoted(lines: readonly { readonly text: string }[]): readonly string[] 
   return texts.map((text) => displayed(remover.fromText(text), lineLengthMax));
 }
 
+/** A process keeps trying to reach the peers that were removed from its files, and no open port would help. */
+function removedPeers(server: Participant): readonly number[] {
+  const listed = server.listed?.all ?? [];
+  const named = signsOf(server, 'unreachable').map(({ values }) => Number(values['peer']));
+  return listed.length === 0 ? [] : named.filter((id) => !listed.includes(id));
+}
+
 /** The logs must have only the lines since that start. After an exit, the errors of its peers are consequences. */
 export function diagnoseStart(
   ensemble: Ensemble,
@@ -85,7 +92,7 @@ export function diagnoseStart(
   if (server === undefined) return { cause: null, lines: [] };
   const peers = ensemble.servers.filter((it) => it !== server);
   const warnings = hasExited ? [] : warningsAboutJoining(server, ensemble, isNew);
-  const findings = findCauses(ensemble)
+  const findings = findCauses(ensemble, removedPeers(server))
     .filter((it) => stopsServer(it) || !hasExited)
     .flatMap((it) => applyTo(it, server, peers) ?? []);
   const isDecisive = (it: CauseFinding) => !isTolerated(it) && !passingCauses.includes(it.cause);

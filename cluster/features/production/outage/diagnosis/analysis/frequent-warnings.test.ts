@@ -71,3 +71,21 @@ it('begins the notes of a diagnosis with that warning', async () => {
     expect.stringContaining('declines peer 3'),
   ]);
 });
+
+it.each([
+  [3, true],
+  [4, false],
+])('blames the network for the unreachable peer %i only if the files list it', async (peer, isBlamed) => {
+  const timeout = `Cannot open channel to ${peer} at election address zk-${peer}/10.0.0.${peer}:3888\njava.net.SocketTimeoutException: Connect timed out`;
+  const files = {
+    ...collected([{}, {}, {}]),
+    'zk-1/result.txt': '# muster collect\nprocess=running\n',
+    'zk-1/srvr.txt': 'This ZooKeeper instance is not currently serving requests\n',
+    'zk-1/logs/zookeeper.log': entry(1, 'WARN ', 'QuorumPeer', timeout).repeat(5),
+  };
+  const onlyFirst = Object.entries(files).filter(([name]) => name.startsWith('zk-1/'));
+  const examined = await examinePaths([writeEvidence(Object.fromEntries(onlyFirst))], {});
+  assert(examined.ok);
+  const { cause } = diagnoseStart(examined.value.ensemble, 'zk-1', false);
+  expect(String(cause?.what).includes('A port is blocked')).toBe(isBlamed);
+});
