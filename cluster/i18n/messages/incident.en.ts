@@ -12,6 +12,9 @@ export const incidentMessages = defineMessages('incident', {
   readBack: 'Read the imported znodes back from the quorum.',
   freeSpace:
     'Enlarge the data volume of {server}, or remove files outside `version-2`, until {mebibytes} MiB are free. Do not run `zkCleanup.sh`.',
+  prepareEdits:
+    'Muster will ask for the following changes once it has stopped their servers. Prepare them now, and apply each only when it is asked for.',
+  editFirst: 'Muster changes no server before these files are edited. Do not restart a server for them.',
   enlargeVolumes:
     'Enlarge the data volume of {servers}, or remove files outside `version-2`. Do not run `zkCleanup.sh`.',
   stopByHand: 'Stop {server} with whatever started it, and keep any supervisor from restarting it.',

@@ -18,6 +18,8 @@ export const incident: Translation<typeof incidentMessages> & ErrorTranslation<t
   readBack: '从法定人数读回已导入的 znode。',
   freeSpace:
     '请扩大{server}的数据卷，或删除 `version-2` 之外的文件，直到有 {mebibytes} MiB 可用空间。不要运行 `zkCleanup.sh`。',
+  prepareEdits: 'Muster 会在停止相应服务器之后要求进行以下更改。请现在做好准备，并在收到要求时再逐项应用。',
+  editFirst: '在这些文件修改完成之前，Muster 不会改动任何服务器。请不要为此重启服务器。',
   enlargeVolumes: '请扩大{servers}的数据卷，或删除 `version-2` 之外的文件。不要运行 `zkCleanup.sh`。',
   stopByHand: '请用启动{server}的方式将其停止，并阻止任何守护程序重启它。',
   orUseSudo: '使用 `--sudo` 时，Muster 会自行完成。',

@@ -15,6 +15,15 @@ export const membershipPlanMessages = defineMessages('membershipPlan', {
   changed:
     'The members were servers {before} when the repair began, but the server list now has {after}. If that is not intended, correct the list on each server.',
   obsoleteQuorum: 'The serving quorum has an outdated server list. The newest one has servers {roles}.',
+  runsWithOldList:
+    'These servers still run with the server list from before an edit, so they are restarted: {servers}.',
+  countsMore:
+    'These servers still count voters that their files no longer list: {servers}. Those voters could form a quorum, so they may have writes that no listed server has.',
+  unknownWithoutQuorum:
+    'The configuration of these servers was edited after their start, and they do not report their server list: {servers}. They find no quorum, so the plan restarts them with the list in their files.',
+  unknownInQuorum:
+    'The configuration of the leader was edited after its start, and it does not report its server list. If it counts more voters than its files list, the stop of {servers} can end the service.',
+  listInFiles: 'The files list {lines}.',
   retired: {
     one: 'The newest server list omits {servers}, which does not serve, so Muster leaves that server as it is. Remove it from the sources, and disable its service if it is retired.',
     other:

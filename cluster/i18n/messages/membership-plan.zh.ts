@@ -14,6 +14,14 @@ export const membershipPlan: Translation<typeof membershipPlanMessages> = {
   changed:
     '修复开始时的成员是服务器 {before}，但服务器列表现在包含 {after}。如果这不是有意的，请更正每台服务器上的列表。',
   obsoleteQuorum: '已达到法定人数并提供服务的服务器使用的是过时的服务器列表。最新的列表包含服务器 {roles}。',
+  runsWithOldList: '以下服务器仍在使用修改之前的服务器列表，因此将被重启：{servers}。',
+  countsMore:
+    '以下服务器仍将其文件中已不再列出的投票者计算在内：{servers}。这些投票者可以达到法定人数，因此可能拥有所列服务器都没有的写入。',
+  unknownWithoutQuorum:
+    '以下服务器的配置在启动后被修改过，且它们不报告自己的服务器列表：{servers}。它们无法达到法定人数，因此本计划将按其文件中的列表重启它们。',
+  unknownInQuorum:
+    '领导者的配置在启动后被修改过，且它不报告自己的服务器列表。如果它计算的投票者多于其文件所列，停止{servers}可能导致服务中断。',
+  listInFiles: '文件中列出的是 {lines}。',
   retired:
     '最新的服务器列表不包含未提供服务的{servers}，因此 Muster 不会改动它们。请将其从来源中移除；如果已经退役，请禁用其服务。',
   notListed:

@@ -262,8 +262,8 @@ export const planMessages = defineMessages('plan', {
   prepareSnapshot:
     'Create any missing `version-2` folder of {server}, and check the free space. A server that cannot write its snapshot exits.',
   check: 'Check that the next step is still safe.',
-  swapFolders:
-    'Swap the two settings, so that `dataDir` is `{dataDir}` and `dataLogDir` is `{dataLogDir}`. No data file changes.',
+  swapFoldersIn:
+    'Swap the two settings in `{file}`, so that `dataDir` is `{dataDir}` and `dataLogDir` is `{dataLogDir}`. No data file changes.',
   moveLogs: 'Move the transaction logs from `dataDir` to `dataLogDir`.',
   moveSnapshots: 'Move the snapshots and the epoch files from `dataLogDir` to `dataDir`.',
   collectAll: 'Collect every server into a new folder.',

@@ -221,8 +221,8 @@ export const plan: Translation<typeof planMessages> = {
   snapshot: '发送不修改任何 znode 的事务，直到每台服务器都开始新的日志并写入快照。',
   prepareSnapshot: '为{server}创建缺失的 `version-2` 目录，并检查可用空间。无法写入快照的服务器会退出。',
   check: '检查下一步是否仍然安全。',
-  swapFolders:
-    '交换这两项设置，使 `dataDir` 为 `{dataDir}`，`dataLogDir` 为 `{dataLogDir}`。不会改动任何数据文件。',
+  swapFoldersIn:
+    '交换 `{file}` 中的这两项设置，使 `dataDir` 为 `{dataDir}`，`dataLogDir` 为 `{dataLogDir}`。不会改动任何数据文件。',
   moveLogs: '将事务日志从 `dataDir` 移到 `dataLogDir`。',
   moveSnapshots: '将快照和 epoch 文件从 `dataLogDir` 移到 `dataDir`。',
   collectAll: '将每台服务器的证据收集到新目录中。',

@@ -4,7 +4,9 @@ import { incidentMessages } from '#i18n/messages/incident.en.ts';
 import { planMessages } from '#i18n/messages/plan.en.ts';
 import type { Host } from '../hosts/host.ts';
 import type { Action } from '../repair-plan/actions.ts';
-import { memberNames } from '../repair-plan/names.ts';
+import { memberName, memberNames } from '../repair-plan/names.ts';
+import { isContainer } from '../repair-plan/site.ts';
+import { fileChangeOf, hasKnownFolders } from '../repair-plan/steps/file-changes.ts';
 import { hostOf, isAutomatic } from '../runner/step-runner.ts';
 
 /** The actions that Muster carries out. */
@@ -46,7 +48,30 @@ export function requestsOf(
     const members = [...new Set(steps.flatMap((it) => (String(it.text) === key ? (it.member ?? []) : [])))];
     return concatText`${planMessages.onServer({ server: memberNames(members) || planMessages.eachServer })}: ${text}`;
   });
-  return [...requests, ...spaceRequests(actions)];
+  return [...requests, ...spaceRequests(actions), ...containerRequests(actions)];
+}
+
+/** The changes of a configuration that Muster cannot make itself. */
+const handEdits = (actions: readonly Action[]) =>
+  actions.flatMap((action) => {
+    const { kind, member } = action;
+    if (kind !== 'writeServerList' && kind !== 'swapFolders' && kind !== 'writeMyid') return [];
+    const { script, text } = fileChangeOf(action);
+    const request = concatText`${planMessages.onServer({ server: memberName(member) })}: ${text}`;
+    return script === null ? { site: member.site, request } : [];
+  });
+
+/** A process does not read its configuration again, so these edits come before any stop. The next collection shows them. */
+export const fileEditsOf = (actions: readonly Action[]): readonly DisplayText[] =>
+  handEdits(actions).flatMap(({ site, request }) =>
+    !isContainer(site) && hasKnownFolders(site) ? request : [],
+  );
+
+/** A new setting replaces and starts its container, so a person can only prepare it before the service is interrupted. */
+function containerRequests(actions: readonly Action[]): readonly DisplayText[] {
+  const stopsServing = actions.some(({ kind, member }) => kind === 'stop' && member.state === 'serving');
+  const edits = handEdits(actions).flatMap(({ site, request }) => (isContainer(site) ? request : []));
+  return stopsServing && edits.length > 0 ? [incidentMessages.prepareEdits, ...edits] : [];
 }
 
 /**

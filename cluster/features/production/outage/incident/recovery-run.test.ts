@@ -767,3 +767,49 @@ it('resynchronizes a server once, although the next plan differs', async () => {
     text: expect.stringContaining('the log of zk-3'),
   });
 });
+
+describe('an edit that only a person can make', () => {
+  const correctedList = { lines: ['server.1=a'], dynamicFile: '/conf/zoo.cfg.dynamic' };
+  const editing = (site = sampleMember(2).site) => {
+    const [own, other] = [sampleMember(2, { correctedList, site }), sampleMember(3, { correctedList })];
+    return { later: act('writeServerList', site.supervisor === 'docker' ? [own] : [own, other]) };
+  };
+
+  it('comes with its path before the first stop, however often the command is repeated', async () => {
+    const { run, planning } = outage(oneDamaged);
+    for (const _ of [1, 2]) {
+      const { summary, text } = await run({}, planning(editing()));
+      expect(summary).toBe('waiting');
+      expect(text).toMatch(/On zk-2: .*`\/conf\/zoo.cfg.dynamic`.*On zk-3: .*`\/conf\/zoo.cfg.dynamic`/);
+    }
+    expect((await run()).summary).toBe('verified stop3 mv3 start3');
+  });
+
+  it('is announced before a serving container is stopped', async () => {
+    const { run, planning } = outage([...quorum, { ...follower, isIntact: false }]);
+    const plan = planning(editing({ ...sampleMember(2).site, supervisor: 'docker' }));
+    expect(await run({}, plan)).toEqual({
+      summary: 'waiting',
+      text: expect.stringMatching(/Prepare them now.*On zk-2: /),
+    });
+    expect((await run({}, plan)).summary).toMatch(/^verified stop3/);
+  });
+});
+
+it('names the transactions that were left out, even if the run then fails', async () => {
+  const proposals = { from: 10, to: 11, transactions: 2, writes: ['create /a'], endId: 'end-a', serverId: 3 };
+  const branch = {
+    ...proposals,
+    doubt: null,
+    isContinuation: false,
+    isInOldFiles: false,
+    lacksChanges: true,
+  };
+  const files = { paths: ['/evidence/zk-3'], branches: [branch] };
+  const { run } = outage([...quorum, { zxid: 9, isIntact: false, files }], /start3/);
+  const { summary, text } = await run();
+  expect(summary).toMatch(/^failed stop3 mv3/);
+  expect(text).toMatch(
+    /2 transactions of zk-3 are left out \(0xa-0xb: create \/a\).*saved in \/evidence\/zk-3/,
+  );
+});

@@ -21,13 +21,14 @@ import type { ChosenRepair } from '../repair-plan/choose-repair.ts';
 import { leftOutBy, leftOutTexts } from '../repair-plan/left-out.ts';
 import { approvedRolesAfter } from '../repair-plan/list-consent.ts';
 import { memberName, memberNames } from '../repair-plan/names.ts';
-import { allActions, type PlanContext, planId } from '../repair-plan/plan.ts';
+import { allActions, laterActions, type PlanContext, planId } from '../repair-plan/plan.ts';
 import { formsQuorum, hasUnusableFiles, isServing } from '../repair-plan/predicates.ts';
 import { editTexts } from '../repair-plan/setting-edits.ts';
 import { hasShortfall, mayOpenSession, shortfallAdvice, shortfallText } from '../repair-plan/shortfall.ts';
 import type { Member } from '../repair-plan/situation.ts';
 import { briefSummary } from '../repair-plan/summary.ts';
 import { verdictText, verificationFailures } from '../repair-plan/verification.ts';
+import { checkStarts } from '../runner/check-starts.ts';
 import type { OnDone, Operator, RunnerEnvironment } from '../runner/environment.ts';
 import { groupPhases, type Phase } from '../runner/group-phases.ts';
 import { type RunResult, runPhases } from '../runner/run-phases.ts';
@@ -40,7 +41,7 @@ import type { DeferredInterruption } from './deferred-interruption.ts';
 import { type Choices, decisionsOf, saveExamination } from './examination.ts';
 import { finalVerdict, type LiveChecks, testCommits } from './final-verdict.ts';
 import type { Incident } from './incident-folder.ts';
-import { ownActions, requestsOf } from './proposal.ts';
+import { fileEditsOf, ownActions, requestsOf } from './proposal.ts';
 import { removeMarkers } from './remove-markers.ts';
 import { RepeatedDecisions } from './repeated-decisions.ts';
 import { requestLogin } from './request-login.ts';
@@ -425,13 +426,19 @@ export class RecoveryRun {
         ...(needsOtherSources.includes(repair.decision) && { next: null }),
         ...(repair.survivor !== undefined && { next: { survivor: repair.survivor } }),
       };
-    if (isDryRun) return end('planned', ...requestsOf(actions, hosts, true), messages.dryRun);
+    const whole = [...actions, ...laterActions(repair, context)];
+    const [edits, requests] = [fileEditsOf(whole), requestsOf(whole, hosts, true)];
+    if (isDryRun) return end('planned', ...edits, ...requests, messages.dryRun);
+    if (edits.length > 0) return this.#request([messages.editFirst, ...edits], requests);
+    const obstacles = await checkStarts(repair.later ?? [], hosts);
+    if (obstacles.length > 0) return end('waiting', ...obstacles, messages.repeatCommand);
     this.#attempts.push(planId(repair));
     // The choice to do without a backup needs no step, and is kept for the next round.
     if (!hasSteps && repair.loss !== undefined) incident.keepEvidence();
-    return hasSteps
-      ? ((await this.#requestPreparation(actions)) ?? this.#carryOut(repair, phases, context))
-      : null;
+    if (!hasSteps) return null;
+    // A log still shows the error after a person has corrected it, so only a start can tell.
+    const refusal = this.#wereRequested(requests) ? null : await this.#request([], requests);
+    return refusal ?? this.#carryOut(repair, phases, context);
   }
 
   #unnamed({ members }: PlanContext): readonly DisplayText[] {
@@ -469,13 +476,15 @@ export class RecoveryRun {
     return requests.every((text) => this.#environment.incident.state.requested.includes(String(text)));
   }
 
-  /** A log still shows the error after a person has corrected it, so only a start can tell. */
-  async #requestPreparation(actions: readonly Action[]): Promise<RecoveryEnd | null> {
-    const { incident, operator, hosts } = this.#environment;
-    const requests = requestsOf(actions, hosts, true);
-    if (this.#wereRequested(requests)) return null;
+  /** Asks for everything at once. Returns null if the operator says that it is done. */
+  async #request(
+    edits: readonly DisplayText[],
+    requests: readonly DisplayText[],
+  ): Promise<RecoveryEnd | null> {
+    const { incident, operator } = this.#environment;
+    const texts = [...edits, ...(this.#wereRequested(requests) ? [] : requests)];
     incident.update({ requested: requests.map(String) });
-    return (await operator.request(requests)) ? null : end('waiting', ...requests, messages.repeatCommand);
+    return (await operator.request(texts)) ? null : end('waiting', ...texts, messages.repeatCommand);
   }
 
   readonly #record: OnDone = (action, how) => {

@@ -54,6 +54,10 @@ export interface Repair {
   readonly choices?: readonly PlanChoice[];
   /** The actions stop every server. */
   readonly stopsAll?: true;
+  /** The actions that the next plan is expected to have, if this one leaves a serving server stopped. */
+  readonly later?: readonly Action[];
+  /** Why a person must confirm the server list, although no action changes it. */
+  readonly listDoubt?: DisplayText | undefined;
   /** The history that Muster recommends, if a person must name one. */
   readonly survivor?: string;
   /** The servers that Muster recommends to leave out. */

@@ -1,10 +1,11 @@
 /** Chooses a repair, and withholds its actions unless its loss is confirmed and the safety check accepts them. */
 import { planMessages as messages } from '#i18n/messages/plan.en.ts';
 import type { Repair } from './actions.ts';
+import { afterStop } from './after-stop.ts';
 import { type Decision, decide } from './decision-table.ts';
 import { computeFacts } from './facts.ts';
-import { beforeListEdit, type ListQuestion, listQuestion } from './list-consent.ts';
-import { irreparableLoss } from './losses.ts';
+import { beforeListQuestion, type ListQuestion, listQuestion } from './list-consent.ts';
+import { irreparableLoss, recoveryOutline } from './losses.ts';
 import { memberName } from './names.ts';
 import { olderDataLoss, openOlderData } from './older-data.ts';
 import { withoutRepair } from './procedures/gather-evidence.ts';
@@ -12,7 +13,7 @@ import { findUnsafe } from './safety.ts';
 import type { RepairSituation } from './situation.ts';
 
 export interface ChosenRepair extends Repair {
-  readonly decision: Decision | 'unsafe' | 'confirmList' | 'confirmAccess' | 'olderData';
+  readonly decision: Decision | 'unsafe' | 'cannotContinue' | 'confirmList' | 'confirmAccess' | 'olderData';
   /** The id that a person must confirm before the repair has steps. */
   readonly confirm: string | null;
   /** The transactions that a person has given up, for this repair or an earlier one. */
@@ -27,7 +28,8 @@ type Proposed = Decided & { readonly question?: ListQuestion };
 export async function chooseRepair(given: RepairSituation, propose = decide): Promise<ChosenRepair> {
   const situation = withoutDiscardedCopies(given);
   const facts = await computeFacts(situation);
-  const { question, ...repair } = withListConsent(withOlderData(propose(facts), given), situation);
+  const proposed = await withNextPlan(withOlderData(propose(facts), given), situation);
+  const { question, ...repair } = withListConsent(proposed, situation);
   const { loss, decision, actions } = repair;
   const ids = [
     ...given.confirmed,
@@ -84,11 +86,43 @@ function withOlderData(repair: Decided, situation: RepairSituation): Decided {
   return { ...repair, loss: both };
 }
 
+/**
+ * Plans what follows a stop of all servers. If that plan is blocked, no server is stopped. If it needs a decision that
+ * the consent to the stop does not cover, a person makes that first.
+ */
+async function withNextPlan(repair: Decided, situation: RepairSituation): Promise<Decided> {
+  const { stopsAll, loss } = repair;
+  if (!stopsAll || loss === undefined) return repair;
+  const stopped = afterStop(repair, situation);
+  const next = await chooseRepair(stopped);
+  if (next.kind !== 'blocked') {
+    // The next plan needs the decisions that were made for it.
+    const covers = [...(loss.covers ?? []), ...situation.confirmed.filter((id) => id !== loss.id)];
+    return { ...repair, loss: { ...loss, covers }, later: next.actions };
+  }
+  if (next.confirm === null && next.survivor === undefined)
+    return {
+      ...withoutRepair('blocked', situation, messages.cannotContinue, ...next.reasons),
+      decision: 'cannotContinue',
+    };
+  if (!situation.confirmed.includes(loss.id)) return repair;
+  const { decision, reasons, survivor, loss: open } = next;
+  // The id of a recovery changes with each write, and its outline does not.
+  const { recovery } = await computeFacts(stopped);
+  const id = recovery !== null && open?.id === recovery.plan.id ? recoveryOutline(recovery) : open?.id;
+  return {
+    ...withoutRepair('blocked', situation, ...reasons),
+    decision,
+    ...(survivor !== undefined && { survivor }),
+    ...(open && id && { loss: { ...open, id } }),
+  };
+}
+
 /** Postpones an edit of a server list that the quorum does not need, or else adds the question about it. */
 function withListConsent(repair: Decided, situation: RepairSituation): Proposed {
-  const question = listQuestion(repair.actions, situation);
+  const question = listQuestion(repair, situation);
   if (question === null) return repair;
-  const part = beforeListEdit(repair.actions, situation);
+  const part = beforeListQuestion(repair, situation);
   return part.length > 0 ? { ...repair, kind: 'evidence', actions: part } : { ...repair, question };
 }
 

@@ -121,7 +121,6 @@ const cases: Readonly<Record<Decision, Case>> = {
   stillSynchronizing: ['evidence:', [leader, { ...follower, zxid: 5 }]],
   unknownBeforeStop: ['blocked:', [{ ...leader, ...damaged }, follower, {}]],
   forceSnapshots: ['evidence: saveTree1 checkSpace1 snapshot1', [{ ...leader, ...unsaved }], standalone],
-  cannotContinue: ['blocked:', [{ ...leader, role: 'unlisted' }, { ...follower, role: 'unlisted' }, stopped]],
   stopQuorum: ['blocked:', [{ ...leader, ...damaged }, follower, stopped]],
   stopStandalones: ['blocked:', [leader, follower, { ...leader, isConfiguredStandalone: true }]],
   stopSplitBrain: ['blocked:', [leader, follower, leader]],

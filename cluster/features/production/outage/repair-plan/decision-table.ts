@@ -53,30 +53,6 @@ const keepsServing = (quorum: Quorum, facts: Facts) => quorum.survivesRepair && 
 
 const hasStrayStandalones = ({ leaders, standalones }: Facts) =>
   leaders.length > 1 && leaders.length - standalones.length === 1;
-const stopsAllServers = (facts: Facts) => facts.leaders.length > 0 && !hasStrayStandalones(facts);
-
-const duplicateIds: Row = {
-  reason: 'The evidence does not show which of two servers has the wrong id.',
-  when: ({ hasDuplicateIds }) => hasDuplicateIds,
-  repair: (facts) => blocked(facts, messages.idsUnknown),
-};
-const tooFewVoters: Row = {
-  reason: 'The remaining voters cannot form a quorum.',
-  when: (facts) => !formsQuorum(facts.voters, facts),
-  repair: (facts) => blocked(facts, messages.tooFewServers({ count: facts.majority })),
-};
-const noTransactions: Row = {
-  reason: 'A start would serve an empty tree.',
-  when: ({ hasTransactions }) => !hasTransactions,
-  repair: (facts) => blocked(facts, messages.noTransactions),
-};
-const unreadableCopies: Row = {
-  reason: 'The copies cannot be combined.',
-  when: ({ preview, complete }) => preview?.ok === false && complete.length === 0,
-  repair: askForFiles,
-};
-/** The rows that block a start whether or not the servers are stopped first, and that no decision can lift. */
-const obstaclesAfterStop = [duplicateIds, tooFewVoters, noTransactions, unreadableCopies];
 
 export const decisionTable = {
   foreignInput: {
@@ -247,15 +223,6 @@ export const decisionTable = {
     when: ({ unsaved, leaders }) => unsaved.length > 0 && leaders.length > 0,
     repair: forceSnapshots,
   },
-  cannotContinue: {
-    reason:
-      'The rows below stop every server, which is in vain if the plan after that stop would be blocked.',
-    when: (facts) => stopsAllServers(facts) && obstaclesAfterStop.some(({ when }) => when(facts)),
-    repair(facts) {
-      const { reasons = [] } = obstaclesAfterStop.find(({ when }) => when(facts))?.repair(facts) ?? {};
-      return blocked(facts, messages.cannotContinue, ...reasons);
-    },
-  },
   stopQuorum: inQuorum({
     reason:
       'The quorum lacks writes, intact servers or the newest list, and files in use cannot be combined.',
@@ -286,9 +253,21 @@ export const decisionTable = {
     when: ({ isAtRest }) => !isAtRest,
     repair: (facts) => askAgain(facts, messages.needsState),
   },
-  duplicateIds,
-  tooFewVoters,
-  noTransactions,
+  duplicateIds: {
+    reason: 'The evidence does not show which of two servers has the wrong id.',
+    when: ({ hasDuplicateIds }) => hasDuplicateIds,
+    repair: (facts) => blocked(facts, messages.idsUnknown),
+  },
+  tooFewVoters: {
+    reason: 'The remaining voters cannot form a quorum.',
+    when: (facts) => !formsQuorum(facts.voters, facts),
+    repair: (facts) => blocked(facts, messages.tooFewServers({ count: facts.majority })),
+  },
+  noTransactions: {
+    reason: 'A start would serve an empty tree.',
+    when: ({ hasTransactions }) => !hasTransactions,
+    repair: (facts) => blocked(facts, messages.noTransactions),
+  },
   noLogs: {
     reason: 'A start would serve the last snapshot, without the writes after it.',
     when: ({ lacksLogVolume, survivor }) => lacksLogVolume && survivor === null,

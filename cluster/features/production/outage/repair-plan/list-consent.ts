@@ -3,7 +3,7 @@ import { assert } from '#base/assert.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { membershipPlanMessages as messages } from '#i18n/messages/membership-plan.en.ts';
 import type { Action, Loss, Repair } from './actions.ts';
-import { lineList, memberName } from './names.ts';
+import { lineList, memberName, memberNames } from './names.ts';
 import type { NamedList, RepairSituation } from './situation.ts';
 
 export type ListQuestion = Pick<Repair, 'choices'> & { readonly loss: Loss };
@@ -56,25 +56,45 @@ function chooseBetween(first: NamedList, second: NamedList): ListQuestion {
   };
 }
 
-/** The question about the server list. It is null if the actions change no list, or if a person has confirmed it. */
-export function listQuestion(actions: readonly Action[], situation: RepairSituation): ListQuestion | null {
+/** Without the list of the leader's process, nothing shows that the quorum can spare a voter. */
+const stopsUncountedVoter = ({ kind, member }: Action, { members }: RepairSituation) =>
+  kind === 'stop' &&
+  member.state === 'serving' &&
+  member.role === 'voter' &&
+  !member.isConfiguredStandalone &&
+  members.some(({ isLeader, processVoters }) => isLeader && processVoters === 'unknown');
+
+/** The question about the server list. It is null if the repair depends on no doubtful list, or if a person has confirmed it. */
+export function listQuestion(repair: Repair, situation: RepairSituation): ListQuestion | null {
   const { serverList, rivalList } = situation;
   if (serverList === null || isListConfirmed(situation)) return null;
-  const startsServer = actions.some(({ kind }) => kind === 'start');
-  if (startsServer && rivalList !== null) return chooseBetween(serverList, rivalList);
-  // The previous plan has stopped three members, and their files list five.
-  const change = startsServer ? membershipChange(situation) : null;
-  if (change !== null) return { loss: { ...change, texts: [...change.texts, ...listEditTexts(actions)] } };
-  const edits = listEditTexts(actions);
-  return edits.length === 0 ? null : { loss: lossOf(serverList, [...edits, messages.editReason]) };
+  const { actions, later = [], stopsAll, listDoubt } = repair;
+  const edits = listEditTexts([...actions, ...later]);
+  const leadsToStart = stopsAll || actions.some(({ kind }) => kind === 'start');
+  if (leadsToStart && rivalList !== null) return chooseBetween(serverList, rivalList);
+  // A person has changed the lists since the first plan.
+  const change = leadsToStart ? membershipChange(situation) : null;
+  if (change !== null) return { loss: { ...change, texts: [...change.texts, ...edits] } };
+  const stopped = stopsAll
+    ? []
+    : actions.flatMap((it) => (stopsUncountedVoter(it, situation) && it.member) || []);
+  const doubt = stopped.length > 0 ? messages.unknownInQuorum({ servers: memberNames(stopped) }) : listDoubt;
+  const texts = [
+    ...(doubt === undefined ? [] : [doubt, messages.listInFiles({ lines: lineList(serverList.lines) })]),
+    ...(edits.length === 0 ? [] : [...edits, messages.editReason]),
+  ];
+  return texts.length === 0 ? null : { loss: lossOf(serverList, texts) };
 }
 
 /**
  * The first part of a repair, if it brings servers back without a change of any list. Servers 2 and 3 thus form their
  * quorum while nobody has yet answered the question about the list of server 1.
  */
-export function beforeListEdit(actions: readonly Action[], situation: RepairSituation): readonly Action[] {
-  const edit = actions.findIndex(({ kind }) => kind === 'writeServerList');
+export function beforeListQuestion(
+  { actions, listDoubt }: Repair,
+  situation: RepairSituation,
+): readonly Action[] {
+  const edit = actions.findIndex((it) => it.kind === 'writeServerList' || stopsUncountedVoter(it, situation));
   const end = actions.slice(0, Math.max(0, edit)).findLastIndex(({ kind }) => kind === 'wait');
   const part = actions.slice(0, end + 1);
   const isStartedAgain = ({ member }: Action) =>
@@ -83,6 +103,7 @@ export function beforeListEdit(actions: readonly Action[], situation: RepairSitu
     (it) => it.kind === 'stop' && it.member.state === 'serving' && !isStartedAgain(it),
   );
   const startsServer = part.some(({ kind }) => kind === 'start');
-  const isListSettled = situation.rivalList === null && membershipChange(situation) === null;
+  const isListSettled =
+    listDoubt === undefined && situation.rivalList === null && membershipChange(situation) === null;
   return isListSettled && startsServer && !leavesServingStopped ? part : [];
 }

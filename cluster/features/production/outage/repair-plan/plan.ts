@@ -56,7 +56,7 @@ export const evidenceSteps = (context: PlanContext): PlanStep[] =>
 
 /** Adds the advice that no action covers. Advice about the ensemble, such as its network, can be a condition for the quorum. */
 export function allActions(
-  { actions, stopsAll, decision }: ChosenRepair,
+  { actions, stopsAll, decision }: Pick<ChosenRepair, 'actions' | 'stopsAll' | 'decision'>,
   situation: RepairSituation,
 ): readonly Action[] {
   if (stopsAll || ['wrongFolders', 'foreignInput', 'unmountedVolume'].includes(decision)) return actions;
@@ -75,6 +75,12 @@ export function allActions(
   );
   return [...actions.toSpliced(afterStops, 0, ...before), ...after];
 }
+
+/** The actions and the advice of the plan that follows a stop. */
+export const laterActions = (
+  { later, decision }: ChosenRepair,
+  situation: RepairSituation,
+): readonly Action[] => (later === undefined ? [] : allActions({ actions: later, decision }, situation));
 
 export function writePlan(repair: ChosenRepair, context: PlanContext): RepairPlan {
   const { kind, confirm } = repair;

@@ -187,11 +187,14 @@ export interface Member {
   readonly storedId?: number | null | undefined;
   /** The voters by which it counts a majority, if they are not those of the newest list. */
   readonly otherVoters: readonly number[] | null;
+  /** How many voters its process counts, unless the evidence shows that it runs with the list in its files. */
+  readonly processVoters?: number | 'unknown' | undefined;
   /** The server lines that it needs before its next start. */
   readonly correctedList: {
     readonly lines: readonly string[];
     readonly oldLines?: readonly string[];
-    readonly isDynamic: boolean;
+    /** The file that `dynamicConfigFile` names. */
+    readonly dynamicFile?: string | undefined;
   } | null;
   readonly isConfiguredStandalone: boolean;
   readonly snapCount: number;

@@ -1,5 +1,7 @@
 /** Checks, before a plan changes anything, that Muster can start each server again and change its files. */
-import type { DisplayText } from '#i18n/message.ts';
+import { concatText, type DisplayText } from '#i18n/message.ts';
+import { incidentMessages } from '#i18n/messages/incident.en.ts';
+import { planMessages } from '#i18n/messages/plan.en.ts';
 import { startMessages as messages } from '#i18n/messages/start.en.ts';
 import { controlOf } from '../hosts/control.ts';
 import type { Host } from '../hosts/host.ts';
@@ -8,7 +10,7 @@ import type { Action } from '../repair-plan/actions.ts';
 import type { Site } from '../repair-plan/site.ts';
 import type { Member } from '../repair-plan/situation.ts';
 import { type StartProblem, startProblems } from '../repair-plan/start-check.ts';
-import { changesFiles } from '../repair-plan/steps/file-changes.ts';
+import { changesFiles, fileChangeOf } from '../repair-plan/steps/file-changes.ts';
 import { shellScript } from '../repair-plan/steps/shell-script.ts';
 import { supervisorFor } from '../repair-plan/steps/supervisors.ts';
 import { hostOf } from './step-runner.ts';
@@ -61,12 +63,19 @@ async function checkAccess(
   host: Host,
 ): Promise<readonly DisplayText[]> {
   const { start, checkStart } = supervisorFor(site);
-  const [denied, failure] = await Promise.all([
+  const edit = own
+    .filter(changesFiles)
+    .map(fileChangeOf)
+    .find(({ needsRoot, script }) => needsRoot && script !== null);
+  const [isReadOnly, denied, failure] = await Promise.all([
+    edit && attempt(host, site, { command: '[ -w "$C" ] && [ -w "$(dirname "$C")" ]', user: undefined }),
     own.some(changesFiles) && attempt(host, site, { command: ':', user: site.user }),
     checkStart !== undefined && attempt(host, site, { command: checkStart, user: start.user }),
   ]);
   if (denied) return [messages.cannotActAs(denied)];
-  return failure ? [messages.cannotStart(failure)] : [];
+  if (failure) return [messages.cannotStart(failure)];
+  const server = planMessages.onServer({ server: site.name });
+  return edit && isReadOnly ? [concatText`${server}: ${edit.text} ${incidentMessages.orUseSudo}`] : [];
 }
 
 async function askScript({ site, data }: Member, host: Host): Promise<readonly DisplayText[]> {

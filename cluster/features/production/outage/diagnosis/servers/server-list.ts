@@ -42,6 +42,10 @@ export function listVersionOf({ settings }: Participant): number {
   return Number.parseInt(suffix ?? '0', 16);
 }
 
+/** ZooKeeper has written its dynamic file, and nobody has edited that since the start. */
+export const isListWrittenByServer = (server: Participant): boolean =>
+  listVersionOf(server) > 0 && !collected(server, 'editedFiles')?.includes('.dynamic.');
+
 /** The version that the process has reported, or undefined. */
 export function runningListVersionOf(server: Participant): number | undefined {
   const version = runningSettings(server).get('version');

@@ -19,7 +19,7 @@ import type { ServerData } from '../servers/server-data.ts';
 import { linesOf, type ServerList, votersIn } from '../servers/server-list.ts';
 import { toFault } from './faults.ts';
 import { configOf, locate, type SiteOptions } from './locate.ts';
-import { compareOwnList } from './own-list.ts';
+import { compareOwnList, countProcessVoters } from './own-list.ts';
 import { isFrozen, lacksElectionListener } from './process-facts.ts';
 import { type CollectedZxid, reachedZxids } from './reached-zxids.ts';
 
@@ -322,6 +322,7 @@ export function assembleMembers(
       reached: reachedBy(slot, observed.state, options),
       isStalled: options.stalled?.includes(slot.site.name) === true,
       isKeptStopped: observed.state === 'stopped' && hasStoppedAll(options.previous),
+      processVoters: countProcessVoters(server),
       ...compareOwnList(slot, isUnlisted ? null : membership, ensemble),
       faults: own.flatMap((finding) => faultOf.get(finding) ?? []),
     };

@@ -1,11 +1,14 @@
-/** Compares the server list in the files of a member with the newest one. */
+/** Compares the server list in the files of a member with the newest one, and with that of its process. */
+import { posix } from 'node:path';
 import { escapeControls } from '#base/command-text.ts';
 import type { Member } from '../../repair-plan/situation.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
 import type { Membership } from '../servers/membership.ts';
-import { hasResponded, hostNameOf } from '../servers/queries.ts';
+import { factOf, hasResponded, hostNameOf, signsOf } from '../servers/queries.ts';
+import { isConfigurationEdited, runningList } from '../servers/running-state.ts';
 import {
   epochOfServer,
+  isListWrittenByServer,
   linesOf,
   listVersionOf,
   movedIds,
@@ -35,6 +38,30 @@ function movedPeers(
   });
 }
 
+/** ZooKeeper resolves a relative path against the working directory. */
+function dynamicFileOf(server: Participant): string | undefined {
+  const path = server.settings.get('dynamicConfigFile')?.value;
+  const folder =
+    path?.startsWith('.') || /^\w[^:]*$/.test(path ?? '') ? factOf(server, 'userDir') : undefined;
+  return path && escapeControls(folder ? posix.join(folder, path) : path);
+}
+
+/** A server without a quorum reports no list, but its log names the peers that it cannot reach. */
+export function countProcessVoters(server: Participant | undefined): Member['processVoters'] {
+  if (server === undefined || !isConfigurationEdited(server)) return undefined;
+  const inFiles = votersIn(linesOf(server));
+  const reported = runningList(server)?.flatMap(({ id, isObserver }) => (isObserver ? [] : id));
+  if (reported !== undefined)
+    return String(reported.sort((a, b) => a - b)) === String(inFiles) ? undefined : reported.length;
+  if (inFiles.length === 0 || isListWrittenByServer(server)) return undefined;
+  if (hasResponded(server)) return 'unknown';
+  const run = server.observations.at(-1)?.entry.run;
+  const removed = signsOf(server, 'unreachable')
+    .flatMap(({ entry, values }) => (entry.run === run ? Number(values['peer']) : []))
+    .filter((id) => id >= 0 && !linesOf(server).some((line) => line.id === id));
+  return removed.length > 0 ? inFiles.length + new Set(removed).size : 'unknown';
+}
+
 /** `id` is the one that the server should have. */
 export function compareOwnList(
   { id, server }: { readonly id: number | null; readonly server: Participant | undefined },
@@ -45,7 +72,7 @@ export function compareOwnList(
   if (!server?.listed || membership === null || listed === undefined) return isCurrent;
   const own = linesOf(server);
   // The edited file of a serving member says nothing about its process, unless ZooKeeper has written that file.
-  const isFileInUse = !hasResponded(server) || listVersionOf(server) > 0;
+  const isFileInUse = !hasResponded(server) || isListWrittenByServer(server);
   const inUse = processLinesOf(server) ?? (isFileInUse ? own : membership.lines);
   const hasOtherVoters = (lines: typeof own) =>
     String(votersIn(lines)) !== String(votersIn(membership.lines));
@@ -70,7 +97,7 @@ export function compareOwnList(
     correctedList: {
       lines: lines.map(escapeControls),
       oldLines: own.map(({ text }) => escapeControls(text)),
-      isDynamic: server.settings.has('dynamicConfigFile'),
+      dynamicFile: dynamicFileOf(server),
     },
   };
 }

@@ -63,6 +63,20 @@ const namedList = (lines: ServerList | undefined): RepairSituation['serverList']
     ? null
     : { id: idOfList(lines), roles: rolesIn(lines), lines: lines.map(({ text }) => escapeControls(text)) };
 
+/** A preview reads all files again, and the plan after a stop usually needs the same one. */
+function previewOnce(
+  preview: (endId: string | undefined) => ReturnType<PreviewRecovery>,
+  leaderEnd: string | undefined,
+): PreviewRecovery {
+  const previews = new Map<string | undefined, ReturnType<PreviewRecovery>>();
+  return (keepsLeader, endId) => {
+    const kept = keepsLeader ? leaderEnd : endId;
+    const result = previews.get(kept) ?? preview(kept);
+    previews.set(kept, result);
+    return result;
+  };
+}
+
 /** A server may list itself as `0.0.0.0`, which is of no use to a client, so that line is taken from a peer. */
 function receiversOf({ ensemble, membership }: CurrentEnsemble, { unproven }: PlanOptions) {
   const { lines = [], holder } = membership ?? {};
@@ -108,6 +122,7 @@ export function planContext(
   // Neither a failed collection nor a retired server is an input of a recovery.
   const hasOtherInputs =
     retired.length > 0 || [...members, ...omitted].some(({ data }) => data.kind === 'unknown');
+  const inputs = hasOtherInputs ? dataPaths : paths;
   const context: PlanContext = {
     ...options,
     ...assembled,
@@ -128,12 +143,10 @@ export function planContext(
     earlier: verify.length === 0 ? null : { copies: evidence.earlierCopies, discrepancies },
     previewRecovery:
       previewer &&
-      ((keepsLeader, endId) =>
-        previewer(
-          hasOtherInputs ? dataPaths : paths,
-          { survivor, leaderEnd: keepsLeader ? leaderEnd : endId },
-          receiversOf(current, options),
-        )),
+      previewOnce(
+        (end) => previewer(inputs, { survivor, leaderEnd: end }, receiversOf(current, options)),
+        leaderEnd,
+      ),
     dataPaths,
     evidenceId: shortId(
       folder,

@@ -15,7 +15,7 @@ import {
   runningList,
 } from '#features/production/outage/diagnosis/servers/running-state.ts';
 import {
-  listVersionOf,
+  isListWrittenByServer,
   parseLines,
   rolesIn,
   usesReconfig,
@@ -84,7 +84,7 @@ export function withRunningLists(
   const isListInDoubt = (server: Participant) =>
     hasResponded(server) &&
     isConfigurationEdited(server) &&
-    listVersionOf(server) === 0 &&
+    !isListWrittenByServer(server) &&
     !runningList(server);
   return async (folder, choices) => {
     const first = await examine(folder, choices);

@@ -8,6 +8,7 @@ import type { Facts } from '../facts.ts';
 import { confirmationId } from '../losses.ts';
 import { memberName, memberNames } from '../names.ts';
 import { formsQuorum, hasUnusableFiles, isServing, leaderLast } from '../predicates.ts';
+import { isContainer } from '../site.ts';
 import type { Member, RepairSituation } from '../situation.ts';
 import { abandonIdOf, describeRepair, openRepairs } from '../unfinished-repairs.ts';
 import { adviceFor, copyIfNeeded } from './prepare-member.ts';
@@ -77,7 +78,16 @@ export function refuseForeignInput(facts: Facts): Repair {
   };
 }
 
-/** Files that are still being written cannot be combined. */
+const listEdits = (members: readonly Member[]) =>
+  act(
+    'writeServerList',
+    members.filter(({ correctedList }) => correctedList !== null),
+  );
+
+/**
+ * Files that are still being written cannot be combined. The lists are corrected at once, because the next plan cannot
+ * ask the processes for theirs. A container gets its list with its next start.
+ */
 export function stopAll(
   { members, leaders, stopLoss, recovery, confirmed }: Facts,
   reason: DisplayText,
@@ -94,7 +104,11 @@ export function stopAll(
       ...alternatives.map(({ history }) => messages.keepOtherHistory({ history })),
     ],
     loss: stopLoss,
-    actions: [...act('saveTree', withoutFiles), ...act('stop', leaderLast(members))],
+    actions: [
+      ...act('saveTree', withoutFiles),
+      ...act('stop', leaderLast(members)),
+      ...listEdits(members.filter(({ site }) => !isContainer(site))),
+    ],
     stopsAll: true,
   };
 }
@@ -107,6 +121,7 @@ export function stopStandalones(facts: Facts): Repair {
     kind: 'evidence',
     reasons: [],
     actions: act('stop', standalones),
+    later: [...listEdits(standalones), ...act('start', standalones)],
     loss: { id, texts, ranges: [] },
   };
 }

@@ -45,6 +45,7 @@ export const prepare = (member: Member, handling: DataHandling): readonly Action
 /** Whether a server can stay as it is if it runs, and needs no more than a start if it does not. */
 export const isReady = (member: Member): boolean =>
   member.isIntact &&
+  typeof member.processVoters !== 'number' &&
   !member.faults.some(
     ({ affects, advice }) => affects === 'server' || advice.some(({ isRestart }) => isRestart),
   ) &&

@@ -1,12 +1,14 @@
 /** Forms a quorum when none is serving: around a server that has everything, or from the files of all. */
 import { assert } from '#base/assert.ts';
+import { majorityOf } from '#base/majority.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { dataRepairMessages } from '#i18n/messages/data-repair.en.ts';
+import { membershipPlanMessages } from '#i18n/messages/membership-plan.en.ts';
 import { planMessages as messages } from '#i18n/messages/plan.en.ts';
 import { type Action, act, type Repair } from '../actions.ts';
 import type { Facts } from '../facts.ts';
 import { emptyMajorityLoss, recoveryLoss } from '../losses.ts';
-import { memberName } from '../names.ts';
+import { memberName, memberNames } from '../names.ts';
 import {
   formsQuorum,
   hasProposals,
@@ -36,17 +38,50 @@ const hasUnappliedLog = ({ memoryZxid, data }: Member) =>
 const outdatedListEffort = ({ otherVoters, correctedList }: Member) =>
   (otherVoters ?? correctedList) ? 4 : 0;
 
+const hasUnknownList = ({ processVoters }: Member) => processVoters === 'unknown';
+
 /**
- * A majority that runs has already failed to form a quorum, so one more voter is started before the wait. The servers
- * that lack transactions must still be too few to elect a leader among themselves.
+ * The voters that run before the first wait. A majority that runs has already failed to form a quorum, so one more is
+ * started. A process with an unknown list may need all. The servers that lack transactions must still be too few to
+ * elect a leader among themselves.
  */
-function furtherVoter(facts: Facts, isRunning: (member: Member) => boolean): readonly Member[] {
+function firstVoters(
+  ordered: readonly Member[],
+  facts: Facts,
+  isRunning: (member: Member) => boolean,
+): readonly Member[] {
   const { voters, complete } = facts;
-  const withoutAll = (added: Member) =>
-    voters.filter((it) => (isRunning(it) || it === added) && !complete.includes(it));
-  return voters
-    .filter((it) => it.state === 'stopped' && it.isIntact && !formsQuorum(withoutAll(it), facts))
-    .slice(0, 1);
+  const smallest = smallestQuorum(ordered, facts);
+  const isSafe = (some: readonly Member[]) =>
+    !formsQuorum(
+      some.filter((it) => !complete.includes(it)),
+      facts,
+    );
+  if (smallest.some((it) => isRunning(it) && hasUnknownList(it))) {
+    const first = [...smallest];
+    for (const voter of ordered.filter((it) => isVoter(it) && outdatedListEffort(it) === 0))
+      if (!first.includes(voter) && isSafe([...first, voter])) first.push(voter);
+    return first;
+  }
+  const further = voters.filter(
+    (it) => it.state === 'stopped' && it.isIntact && isSafe([...voters.filter(isRunning), it]),
+  );
+  return smallest.every(isRunning) ? [...smallest, ...further.slice(0, 1)] : smallest;
+}
+
+/**
+ * A restart gives a process the list in its files. That needs a decision if the old list is unknown, or if the voters
+ * that the new one omits are a majority of the old one, and so may have writes of their own.
+ */
+function listDoubtOf(restarted: readonly Member[], { members, voters }: Facts): DisplayText | undefined {
+  if (restarted.length > 0)
+    return membershipPlanMessages.unknownWithoutQuorum({ servers: memberNames(restarted) });
+  const larger = members.filter(
+    ({ processVoters: count }) => typeof count === 'number' && count - voters.length >= majorityOf(count),
+  );
+  return larger.length === 0
+    ? undefined
+    : membershipPlanMessages.countsMore({ servers: memberNames(larger) });
 }
 
 /**
@@ -69,6 +104,20 @@ function cutElectionLinks(running: readonly Member[], facts: Facts): readonly Di
     }),
   );
   return [...links.slice(0, 3), messages.openElectionPorts];
+}
+
+function startReasons(source: Member, { members }: Facts): readonly DisplayText[] {
+  if (members.length === 1) return [messages.standaloneKeepsData];
+  const describe = members.some((it) => hasProposals(it, source))
+    ? dataRepairMessages.startWithout
+    : messages.startFirst;
+  const outdated = members.filter(({ processVoters }) => typeof processVoters === 'number');
+  return [
+    describe({ source: memberName(source) }),
+    ...(outdated.length === 0
+      ? []
+      : [membershipPlanMessages.runsWithOldList({ servers: memberNames(outdated) })]),
+  ];
 }
 
 /** Forms the smallest majority around the complete servers, and then lets the others join one at a time. */
@@ -101,31 +150,26 @@ export function startComplete(facts: Facts): Repair {
     .sort((a, b) => effort(a) - effort(b) || Number(complete.includes(b)) - Number(complete.includes(a)));
   const observers = members.filter((member) => isListed(member) && !isVoter(member));
   const ordered = [source, ...voters, ...observers];
-  const smallest = smallestQuorum(ordered, facts);
-  const first = smallest.every(isRunning) ? [...smallest, ...furtherVoter(facts, isRunning)] : smallest;
+  const first = firstVoters(ordered, facts, isRunning);
   const rest = ordered.filter((member) => !first.includes(member));
   const cut = first.every(isRunning) ? cutElectionLinks(voters.concat(source).filter(isRunning), facts) : [];
   if (cut.length > 0) return withoutRepair('blocked', facts, ...cut);
   // With weights, the servers that lack transactions can be the only quorum.
   if (!first.some((member) => complete.includes(member)))
     return withoutRepair('blocked', facts, messages.hierarchical);
+  // If no further voter can be started, only their lists can explain why these have no quorum.
+  const restarted = first.every(isRunning) ? first.filter(hasUnknownList) : [];
   const staysRunning = (member: Member) =>
-    isRunning(member) && (first.includes(member) || member.role === 'observer' || complete.includes(member));
+    isRunning(member) &&
+    !restarted.includes(member) &&
+    (first.includes(member) || member.role === 'observer' || complete.includes(member));
   const launch = (member: Member) =>
     staysRunning(member)
       ? adviceFor(member)
       : [...prepare(member, handlingOf(member)), ...act('start', [member])];
   return {
     kind: 'repair',
-    reasons: [
-      members.length === 1
-        ? messages.standaloneKeepsData
-        : (members.some((it) => hasProposals(it, source))
-            ? dataRepairMessages.startWithout
-            : messages.startFirst)({
-            source: memberName(source),
-          }),
-    ],
+    reasons: startReasons(source, facts),
     actions: [
       ...members.flatMap((member) => (staysRunning(member) ? [] : stopIfNeeded(member, handlingOf(member)))),
       ...first.flatMap(launch),
@@ -133,6 +177,7 @@ export function startComplete(facts: Facts): Repair {
       ...rest.flatMap((member) => [...launch(member), ...act('wait', [member])]),
     ],
     loss: emptyMajorityLoss(facts),
+    listDoubt: listDoubtOf(restarted, facts),
   };
 }
 
@@ -159,5 +204,6 @@ export function recoverAll(facts: Facts): Repair {
       ...each('import', first.slice(0, 1)),
     ],
     loss: recoveryLoss(recovery, facts),
+    listDoubt: listDoubtOf([], facts),
   };
 }

@@ -115,10 +115,10 @@ const changes = {
     };
   },
   writeServerList({ site, correctedList }) {
-    const { lines = [], oldLines = [], isDynamic } = correctedList ?? {};
+    const { lines = [], oldLines = [], dynamicFile } = correctedList ?? {};
     const setting =
       (isContainer(site) ? site.deployment?.settings.servers : undefined) ??
-      (isDynamic ? '`dynamicConfigFile`' : `\`${site.config ?? 'zoo.cfg'}\``);
+      `\`${dynamicFile ?? site.config ?? 'zoo.cfg'}\``;
     const [pattern, print] = [
       String.raw`'^[[:space:]]*server\.[0-9]'`,
       `printf '%s\\n' ${lines.map(quote).join(' ')}`,
@@ -129,7 +129,7 @@ const changes = {
     };
     return {
       text: concatText`${messages.writeServerList({ setting, lines: lineList(lines) })} ${oldLines.length === 0 ? messages.noOldList : messages.oldList({ lines: lineList(oldLines) })}`,
-      script: canEditConfiguration(site) && !isDynamic ? script : null,
+      script: canEditConfiguration(site) && dynamicFile === undefined ? script : null,
       needsRoot: true,
     };
   },
@@ -146,7 +146,11 @@ const changes = {
       ],
     };
     return {
-      text: messages.swapFolders({ dataDir: site.dataLogDir, dataLogDir: site.dataDir }),
+      text: messages.swapFoldersIn({
+        file: site.config ?? 'zoo.cfg',
+        dataDir: site.dataLogDir,
+        dataLogDir: site.dataDir,
+      }),
       script: canEditConfiguration(site) && swapped.length > 0 ? script : null,
       needsRoot: true,
     };

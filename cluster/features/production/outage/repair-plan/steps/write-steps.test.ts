@@ -137,7 +137,7 @@ describe('a step on a server', { tags: ['posix'] }, () => {
     ['setAside', untouched.replace('snapshot.10 ', '')],
     ['writeEpochs', `acceptedEpoch ${untouched}`],
     ['clear', ''],
-    ['writeServerList', untouched, { correctedList: { lines: ['server.1=a:1:2'], isDynamic: false } }],
+    ['writeServerList', untouched, { correctedList: { lines: ['server.1=a:1:2'] } }],
     ['writeMyid', untouched, { id: 2, myid: 'wrong' }],
   ])('%s is needed before the start, and can be repeated', async (kind, expected, sketch) => {
     const { at, run, files } = host(`${kind} start`, sketch);

@@ -89,7 +89,7 @@ export class ModelMembership {
     const members = situation.members.map((member, index): Member => {
       if (!voters.includes(member.id ?? 0)) return { ...member, role: 'unlisted' };
       const own = holders[index]?.voters ?? [];
-      const correctedList = { lines: voters.map(String), oldLines: own.map(String), isDynamic: false };
+      const correctedList = { lines: voters.map(String), oldLines: own.map(String) };
       return own === voters ? member : { ...member, otherVoters: own, correctedList };
     });
     const isRetired = ({ role, data }: Member) =>

@@ -91,6 +91,8 @@ class ModelRun {
   #hasLost = false;
   readonly #answeredLists: string[] = [];
   #hasStoppedAll = false;
+  /** A plan has stopped every server, and nothing has happened that it could not have known. */
+  #isForeseeable = false;
 
   /** A person has confirmed the current plan. */
   #hasConsent = false;
@@ -129,7 +131,9 @@ class ModelRun {
       if (repair.kind === 'blocked' && !this.#isDisturbed) return end('blocked');
       if (repair.actions.length > 0) for (const disk of this.#collected.values()) this.#archives.add(disk);
       this.#hasStoppedAll = repair.stopsAll === true;
-      this.#follow(repair.actions, repair.situation);
+      this.#isForeseeable = this.#hasStoppedAll;
+      const done = this.#follow(repair.actions, repair.situation);
+      this.#isForeseeable &&= repair.actions.every((it) => done.has(it));
     }
     return end('endless');
   }
@@ -144,6 +148,7 @@ class ModelRun {
 
   /** A write, a failure or a colleague's action. Disks become corrupt only before the repair. */
   #disturb(isOutage: boolean): void {
+    this.#isForeseeable = false;
     const ensemble = this.#ensemble;
     const server = this.#pick(ensemble.servers);
     const some = ensemble.servers.filter((it) => it === server || this.#oneIn(2));
@@ -194,6 +199,7 @@ class ModelRun {
     const ensemble = this.#ensemble;
     const { servers, majority } = ensemble;
     const unread = servers.filter(() => this.#isDisturbed && this.#oneIn(10));
+    if (unread.length > 0) this.#isForeseeable = false;
     const read = this.#flaw === 'unknownIsEmpty' ? servers : servers.filter((it) => !unread.includes(it));
     this.#collected = new Map(read.map((it) => [it, unread.includes(it) ? emptyDisk : it.disk]));
     const backups = this.#outage === 'foreign' ? [{ ...emptyDisk, head: foreignWrite }] : [];
@@ -240,6 +246,8 @@ class ModelRun {
     const described = this.#withLists(situation);
     const repair = { ...(await chooseRepair(described)), situation: described };
     this.#trace.push(`${repair.decision}${repair.decision === 'unsafe' ? ` ${repair.reasons}` : ''}`);
+    if (this.#isForeseeable && repair.kind === 'blocked' && this.#flaw === undefined)
+      this.#fail('the plan after a stop of all servers is blocked');
     if (repair.decision === 'chooseHistory') return this.#decide({ ...situation, survivor: 'A' });
     const confirmed = repair.confirmed.filter(
       (id) => isEndId(id) || id === this.#membership?.rightId || repair.loss?.covers?.includes(id),
@@ -281,7 +289,7 @@ class ModelRun {
   }
 
   /** After a refusal, the operator collects again. Some steps are left out by mistake. */
-  #follow(actions: readonly Action[], situation: RepairSituation): void {
+  #follow(actions: readonly Action[], situation: RepairSituation): ReadonlySet<Action> {
     // The checks of the steps would hide wrong evidence, so that flaw has neither them nor what they guard against.
     const hasWrongEvidence = this.#flaw === 'unknownIsEmpty';
     const isDisturbed = this.#isDisturbed && !hasWrongEvidence;
@@ -298,7 +306,7 @@ class ModelRun {
       this.#trace.push(`${action.kind}${action.member?.id ?? ''}${isAllowed ? '' : ' refused'}`);
       this.#clients.read();
       const before = this.#held(true);
-      if (!isAllowed || !this.#apply(action, expected)) return;
+      if (!isAllowed || !this.#apply(action, expected)) break;
       done.add(action);
       this.#fail(this.#clients.findHarm(this.#hasConsent));
       const after = this.#held(true);
@@ -307,6 +315,7 @@ class ModelRun {
         [...before].filter((value) => !after.has(value)),
       );
     }
+    return done;
   }
 
   #allows(
