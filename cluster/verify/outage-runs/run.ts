@@ -15,6 +15,7 @@ import { runLife } from './lives/run-life.ts';
 import { isAtLeast, type Release, releases } from './releases.ts';
 import { benchmarkCases } from './repair/benchmark.ts';
 import { fixedCases, seededCase } from './repair/cases.ts';
+import { lostWritesCase } from './repair/lost-writes.ts';
 import { leaderCrashes, ordinaryCase } from './repair/ordinary.ts';
 import { type RepairMode, repairModes, runRepair } from './repair/run-repair.ts';
 import { type RestartTrials, runRestarts } from './restart/run-restarts.ts';
@@ -34,6 +35,7 @@ interface Arguments {
   readonly repair?: true;
   readonly seeds?: number;
   readonly ordinary?: number;
+  readonly lost?: number;
   readonly lives?: number;
   readonly varied?: number;
   readonly bench?: true;
@@ -90,11 +92,18 @@ async function spawnJob(job: Job): Promise<boolean> {
   return code === 0;
 }
 
+const seededCases = new Map([
+  ['seed', seededCase],
+  ['ordinary', ordinaryCase],
+  ['lost', lostWritesCase],
+]);
+
 function repairCase(name: string) {
-  const [, kind, seed] = /^(seed|ordinary)-(\d+)$/.exec(name) ?? [];
-  return kind === undefined
-    ? [...fixedCases, ...leaderCrashes, ...benchmarkCases].find((it) => it.name === name)
-    : (kind === 'seed' ? seededCase : ordinaryCase)(Number(seed));
+  const [, kind = '', seed] = /^(\w+)-(\d+)$/.exec(name) ?? [];
+  return (
+    seededCases.get(kind)?.(Number(seed)) ??
+    [...fixedCases, ...leaderCrashes, ...benchmarkCases].find((it) => it.name === name)
+  );
 }
 
 const selectRepairs = ({
@@ -102,6 +111,7 @@ const selectRepairs = ({
   bench,
   seeds = 0,
   ordinary = 0,
+  lost = 0,
   lives = 0,
   varied = 0,
   from,
@@ -110,6 +120,7 @@ const selectRepairs = ({
   ...(bench ? benchmarkCases : []),
   ...Array.from({ length: seeds }, (_, index) => seededCase(from + index)),
   ...Array.from({ length: ordinary }, (_, index) => ordinaryCase(from + index)),
+  ...Array.from({ length: lost }, (_, index) => lostWritesCase(from + index)),
   ...Array.from({ length: lives }, (_, index) => lifeSettings(from + index)),
   ...Array.from({ length: varied }, (_, index) => variedSettings(from + index)).flat(),
 ];
@@ -129,7 +140,8 @@ async function runJob(job: Job, scenarios: readonly Scenario[]): Promise<void> {
   const life = [lifeSettings(seed), ...variedSettings(seed)].find(({ name }) => name === job.scenario);
   if (life !== undefined) return runLife(life, release, job.output);
   const repair = repairCase(job.scenario ?? '');
-  if (repair !== undefined) return runRepair(repair, release, job.output, job.mode ?? 'plan');
+  if (repair !== undefined)
+    return runRepair(repair, release, job.output, repair.judgeVerdict ? 'command' : (job.mode ?? 'plan'));
   const zk = new Ensemble(release, 3, 1);
   zk.setFlags([3], `-XX:ArchiveClassesAtExit=${classArchive}`);
   await zk.form();
@@ -170,6 +182,11 @@ const parseArguments = () =>
     .option(
       '--ordinary <count>',
       'do that for seeded kills, pauses, partitions and reboots',
+      integerParser({ min: 1 }),
+    )
+    .option(
+      '--lost <count>',
+      'run muster recover on seeded disks that go back, and check that it names each write that it leaves out',
       integerParser({ min: 1 }),
     )
     .option(

@@ -38,6 +38,12 @@ import {
   writeIfServing,
 } from './setups.ts';
 
+export interface RepairResult {
+  /** `stopped`: a plan gave a reason. `stuck`: the steps failed or did not end, or a server stayed down unnoticed. */
+  readonly outcome: 'service' | 'stopped' | 'stuck' | 'lost' | 'corrupt';
+  readonly detail: string;
+}
+
 export interface RepairCase extends Layout, Behaviour {
   readonly name: string;
   readonly release?: string;
@@ -53,6 +59,8 @@ export interface RepairCase extends Layout, Behaviour {
   readonly configure?: Step;
   /** Runs after all servers have started and have taken 60 writes. */
   readonly breakServers: (hosts: Hosts) => Promise<void>;
+  /** Replaces the check that every write is back, if the repair may leave some out. */
+  readonly judgeVerdict?: (hosts: Hosts, verdict: string, hasDecided: boolean) => Promise<RepairResult>;
 }
 
 const row = (

@@ -3,16 +3,10 @@
 import { cpSync, lstatSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Release } from '../releases.ts';
-import type { RepairCase } from './cases.ts';
+import type { RepairCase, RepairResult } from './cases.ts';
 import { CommandOperator } from './command-operator.ts';
 import { Hosts, workFolder } from './hosts.ts';
 import { gatherEvidence, Operator } from './operator.ts';
-
-export interface RepairResult {
-  /** `stopped`: a plan gave a reason. `stuck`: the steps failed or did not end, or a server stayed down unnoticed. */
-  readonly outcome: 'service' | 'stopped' | 'stuck' | 'lost' | 'corrupt';
-  readonly detail: string;
-}
 
 /** The operator follows the printed plan, runs `muster recover`, or also kills that command once in each phase. */
 export const repairModes = ['plan', 'command', 'killed'] as const;
@@ -99,6 +93,10 @@ async function judge(
   const endWatch = repair.keepsServing ? await watchQuorum(hosts) : undefined;
   const { kind, reason } = await operator.repair();
   if (await endWatch?.()) return { outcome: 'stuck', detail: 'The repair has interrupted the quorum.' };
+  if (repair.judgeVerdict !== undefined)
+    return kind === 'done'
+      ? repair.judgeVerdict(hosts, reason, operator.byHand.includes('confirmed'))
+      : { outcome: 'stuck', detail: reason };
   const held = new Map(before);
   // A write during the repair replaces every earlier value.
   for (const [path, values] of hosts.acknowledged)
