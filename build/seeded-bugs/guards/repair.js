@@ -278,4 +278,40 @@ export const bugs = [
     ],
     tests: ['cluster/features/production/outage/runner/client-access.test.ts'],
   },
+  {
+    name: 'stop-before-blocked-plan',
+    breaks: 'no server is stopped if the plan after that stop is blocked',
+    edits: [
+      {
+        file: 'cluster/features/production/outage/repair-plan/choose-repair.ts',
+        original: "if (next.kind !== 'blocked') {",
+        replacement: 'if (true) {',
+      },
+    ],
+    tests: ['cluster/features/production/outage/repair-plan/choose-repair.test.ts'],
+  },
+  {
+    name: 'stop-before-edit-by-hand',
+    breaks: 'the edits by hand come before the first stop',
+    edits: [
+      {
+        file: 'cluster/features/production/outage/incident/recovery-run.ts',
+        original: 'if (edits.length > 0) return',
+        replacement: 'if (false) return',
+      },
+    ],
+    tests: ['cluster/features/production/outage/incident/recovery-run.test.ts'],
+  },
+  {
+    name: 'stop-with-unknown-list',
+    breaks: 'a stop needs a decision if the list of the leader is unknown',
+    edits: [
+      {
+        file: 'cluster/features/production/outage/repair-plan/list-consent.ts',
+        original: "isLeader && processVoters === 'unknown'",
+        replacement: 'false',
+      },
+    ],
+    tests: ['cluster/features/production/outage/repair-plan/choose-repair.test.ts'],
+  },
 ];

@@ -1,6 +1,7 @@
 /** Runs the collection script on imitations of deployments. Their system folders are moved into a temporary folder. */
 import { spawn, spawnSync } from 'node:child_process';
-import { chmodSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { appendFileSync, chmodSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -142,6 +143,18 @@ it('finds a process with a new configuration by its data, and keeps no secret of
     jvmFlags: [...harmless, ...secret.map((it) => `${it}=[removed]`), ''].join(' '),
     missingFile: '/ROOT/gone',
   });
+});
+
+it('finds the client port of a process whose list lacks its own line', { tags: ['linux'] }, async () => {
+  const { collect, fill } = imitate(installation);
+  const listener = `const server = net.createServer((socket) => socket.resume().end('Mode: follower\\n'));
+    server.listen(0, '127.0.0.1', () => console.log(server.address().port));`;
+  const words = ['java', 'org.apache.zookeeper.server.quorum.QuorumPeerMain', fill(config)];
+  const server = spawn(process.execPath, ['-e', listener.replaceAll('\n', ''), ...words]);
+  onTestFinished(() => void server.kill());
+  const port = Number(String(await once(server.stdout, 'data')));
+  appendFileSync(fill(config), `\nserver.2=127.0.0.1:1:2;${port}\nserver.3=127.0.0.1:3:4;5\n`);
+  expect(await collect({ config })).toMatchObject({ pid: String(server.pid), client: `localhost:${port}` });
 });
 
 describe('the release of a stopped server', { tags: ['linux'] }, () => {
