@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withLocalNetworkAdvice } from './connection-failure.ts';
+import { describeSocketError, withLocalNetworkAdvice } from './connection-failure.ts';
 
 it.each([
   ['darwin', 'connect EHOSTUNREACH 10.0.0.1:2181', true],
@@ -12,4 +12,13 @@ it.each([
     true,
     isNamed,
   ]);
+});
+
+it.each([
+  ['CERT_HAS_EXPIRED', /server's TLS certificate.* has expired$/],
+  ['CERT_NOT_YET_VALID', /server's TLS certificate.* is not yet valid$/],
+  ['ERR_SSL_SSLV3_ALERT_CERTIFICATE_EXPIRED', /client certificate as expired$/],
+])('says which certificate is out of date after %s', (code, expected) => {
+  const error = Object.assign(new Error('TLS failed'), { code });
+  expect(String(describeSocketError(error, { hasCertificate: true }).message)).toMatch(expected);
 });

@@ -24,10 +24,12 @@ const socketErrors: readonly (readonly [RegExp, UnreachableReason, DisplayText?]
   [/^(ECONNRESET|EPIPE)$/, 'closed', clientMessages.closedByServer],
   [/WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG|^ERR_SSL_UNEXPECTED_MESSAGE/, 'noTls', noTls.message],
   [/^ERR_TLS_CERT_ALTNAME_INVALID$/, 'otherHost'],
-  [/^CERT_(HAS_EXPIRED|NOT_YET_VALID)$/, 'untrusted', clientMessages.certificateOutOfDate],
+  [/^CERT_HAS_EXPIRED$/, 'untrusted', clientMessages.certificateExpired],
+  [/^CERT_NOT_YET_VALID$/, 'untrusted', clientMessages.certificateNotYetValid],
   [/SELF_SIGNED|UNABLE_TO_|CERT_UNTRUSTED|INVALID_CA|CERT_SIGNATURE/, 'untrusted', clientMessages.untrusted],
   [/ALERT_PROTOCOL_VERSION|UNSUPPORTED_PROTOCOL/, 'other', clientMessages.noCommonTlsVersion],
   [/ALERT_HANDSHAKE_FAILURE/, 'noCertificate', clientMessages.tlsHandshakeRejected],
+  [/ALERT_CERTIFICATE_EXPIRED/, 'noCertificate', clientMessages.ownCertificateExpired],
   [/ALERT|^ERR_SSL_.*CERTIFICATE/, 'noCertificate', clientMessages.certificateRequired],
 ];
 

@@ -37,8 +37,9 @@ export const clientMessages = defineMessages('client', {
   tlsRequired: 'the port requires TLS',
   noTls: 'the port does not use TLS',
   untrusted: "the server's TLS certificate is not signed by a trusted CA",
-  certificateOutOfDate:
-    "the server's TLS certificate, or one of its CA certificates, has expired or is not yet valid",
+  certificateExpired: "the server's TLS certificate, or one of its CA certificates, has expired",
+  certificateNotYetValid: "the server's TLS certificate, or one of its CA certificates, is not yet valid",
+  ownCertificateExpired: 'the server rejected the TLS client certificate as expired',
   otherHost: "the server's TLS certificate is for {names}, not for {host}",
   noCommonTlsVersion: 'the server supports neither TLS 1.2 nor TLS 1.3',
   tlsHandshakeRejected:
