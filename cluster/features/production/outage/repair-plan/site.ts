@@ -88,6 +88,8 @@ export interface Site {
   readonly secureClient?:
     | { readonly host: string; readonly port: string; readonly isOnly: boolean }
     | undefined;
+  /** The addresses on which its process listens. */
+  readonly listeners?: readonly { readonly address: string; readonly port: number }[] | undefined;
   /** `initLimit` × `tickTime`. */
   readonly initLimitMs?: number | undefined;
 }

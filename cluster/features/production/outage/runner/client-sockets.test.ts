@@ -31,6 +31,13 @@ it('tells a connection that lasts from one that the server has closed', { tags: 
   expect(sockets.find(({ life }) => life === 'lasting')?.port).toBe(lasting.localPort);
 });
 
+it('gives a server none of the connections to the same port of another address on its host', () => {
+  const output = 'last 0100000A:0885 0900000A:C350 01\nlast 0200000A:0885 0900000A:C351 01\n';
+  const portsAt = (address: string) =>
+    parseSockets(output, { ...siteAt(2181), listeners: [{ address, port: 2181 }] }).map(({ port }) => port);
+  expect(['10.0.0.2', '0.0.0.0'].map(portsAt)).toEqual([[50_001], [50_000, 50_001]]);
+});
+
 it('gives an IPv4 client of an IPv6 socket its own address, and finds a connection between two samples', () => {
   const mapped = '0000000000000000FFFF0000';
   const output = `between ${mapped}0100000A:0885 ${mapped}0900000A:C350 01\nlast 0100000A:0885 0900000A:C351 01\n`;

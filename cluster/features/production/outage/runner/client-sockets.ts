@@ -1,4 +1,5 @@
 /** Samples the kernel's table of the connections to a server's client ports. It sends nothing to the server. */
+import { covers, normalAddress } from '../diagnosis/servers/listeners.ts';
 import { controlOf } from '../hosts/control.ts';
 import type { Host } from '../hosts/host.ts';
 import { readText } from '../hosts/program-runner.ts';
@@ -50,13 +51,20 @@ function addressOf(hex: string): string {
 
 const established = '01';
 
+/** Servers that share a host also share its table, and can have the same port on different addresses. */
+function isOfServer({ listeners = [] }: Site, hexAddress: string, hexPort: string): boolean {
+  const end = { address: normalAddress(addressOf(hexAddress)), port: Number.parseInt(hexPort, 16) };
+  const onPort = listeners.filter(({ port }) => port === end.port);
+  return onPort.length === 0 || onPort.some((it) => covers(it, end));
+}
+
 export function parseSockets(output: string, site: Site): readonly ClientSocket[] {
   const kinds = new Map([...clientPorts(site)].map(([kind, port]) => [hexPort(port), kind]));
   const sockets = new Map<string, Omit<ClientSocket, 'life'> & { first?: string; last?: string }>();
   const lines = output.matchAll(/^(first|between|last) ((?:\w{8})+):(\w{4}) ((?:\w{8})+):(\w{4}) (\w\w)$/gm);
   for (const [, phase = '', local = '', localPort = '', remote = '', port = '', state] of lines) {
     const [kind, key] = [kinds.get(localPort), `${localPort} ${remote} ${port}`];
-    if (kind === undefined) continue;
+    if (kind === undefined || !isOfServer(site, local, localPort)) continue;
     const ends = {
       address: addressOf(remote),
       port: Number.parseInt(port, 16),

@@ -10,6 +10,7 @@ import type { Site } from '../../repair-plan/site.ts';
 import type { Manifest } from '../input/evidence.ts';
 import { pathOfManifest } from '../input/manifest.ts';
 import type { Participant } from '../servers/ensemble.ts';
+import { listenersOf } from '../servers/listeners.ts';
 import { originalOf } from '../servers/names.ts';
 import { documentsOf, factOf } from '../servers/queries.ts';
 import { propertyOf, runningSettings } from '../servers/running-state.ts';
@@ -320,6 +321,7 @@ export function locate(located: Located, options: SiteOptions): Site {
       ...(located.server && mayUnifyPorts(located.server) && { mayUseTls: true }),
     },
     secureClient: secureClientOf(located),
+    listeners: server && listenersOf(server),
     initLimitMs: server && initLimitMsOf(server),
   };
 }
