@@ -314,6 +314,7 @@ export const outageFixes: Readonly<Record<OutageCause, readonly Fix[]>> = {
   incompleteTree: [{ name: 'incompleteTree' }],
   tlsHandshake: [
     { name: 'certificateExpired' },
+    { name: 'expiredInUse' },
     {
       name: 'certificateDates',
       on: ['certificate_expired', 'validity check failed', 'CertificateNotYetValid'],

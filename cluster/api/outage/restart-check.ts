@@ -9,6 +9,12 @@ const restartObstacle = z.object({
   what: displayText,
   /** A rolling restart proceeds if a person accepts it. */
   isConfirmable: z.boolean(),
+  /** A rolling restart tries this on one server at a time without a confirmation, and guards the last server. */
+  isTriedByRestart: z.boolean().optional(),
+  /** It concerns the clients with these credentials, so a request without them tests nothing. */
+  credentials: z.enum(['tls', 'login']).optional(),
+  /** The process listens on this port, and its next start may not. */
+  endingPort: z.number().optional(),
   /** The settings that it concerns, if it can come to concern fewer of them. */
   settings: z.array(z.string()).readonly().optional(),
   /** Its fix is `muster recover`. */

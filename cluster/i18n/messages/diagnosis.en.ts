@@ -158,6 +158,10 @@ export const diagnosisMessages = defineMessages('diagnosis', {
   logsInDataDir: 'The transaction logs of {server} are in `dataDir`, but belong in `dataLogDir`.',
   snapshotsInLogDir: 'The snapshots of {server} are in `dataLogDir`, but belong in `dataDir`.',
   filesInWrongFolder: 'There are snapshots in the `dataLogDir` of {server}, or logs in its `dataDir`.',
+  expiredInUseTitle: 'The certificate in use has expired',
+  expiredInUse:
+    'TLS clients cannot connect to {servers}, because the certificate in use has expired. On {server}, it expired at {time}.',
+  rejectedAsExpired: 'TLS clients reject the certificate of {server} as expired.',
   certificateExpired: 'TLS handshakes with {server} fail, because a certificate expired at {time}.',
   upgradeWithoutSnapshot:
     'There are complete transaction logs but no snapshot on {server}, as after an upgrade from 3.4. It starts only with `snapshot.trust.empty`.',
@@ -251,6 +255,7 @@ export const diagnosisSteps = defineMessages('diagnosisStep', {
     'The other servers read a changed line only when they start. Once the data is verified, restart them one at a time, the leader last.',
   raiseHeapTo:
     'In {setting}, raise the heap to at least `-Xmx{gibibytes}g`, or double it if it is already that large. Keep it below the memory of the host or container.',
+  loadRenewedCertificate: 'The key store {file} already has a valid certificate, which a restart loads.',
   renewCertificate:
     'Keep a copy of the key store {file}, and replace it with one whose certificate is valid.',
   trustEmptySnapshot:

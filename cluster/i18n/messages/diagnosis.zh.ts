@@ -147,6 +147,9 @@ export const diagnosis: Translation<typeof diagnosisMessages> & ErrorTranslation
   logsInDataDir: '{server}的事务日志位于 `dataDir`，但应位于 `dataLogDir`。',
   snapshotsInLogDir: '{server}的快照位于 `dataLogDir`，但应位于 `dataDir`。',
   filesInWrongFolder: '{server}的 `dataLogDir` 中有快照，或其 `dataDir` 中有日志。',
+  expiredInUseTitle: '正在使用的证书已过期',
+  expiredInUse: 'TLS 客户端无法连接{servers}，因为正在使用的证书已过期。在{server}上，它已于 {time} 过期。',
+  rejectedAsExpired: 'TLS 客户端以证书已过期为由拒绝了{server}的证书。',
   certificateExpired: '与{server}的 TLS 握手失败，因为证书已于 {time} 过期。',
   upgradeWithoutSnapshot:
     '{server}上有完整的事务日志但没有快照，从 3.4 升级后会出现这种情况。只有设置 `snapshot.trust.empty` 才能启动。',
@@ -233,6 +236,7 @@ export const diagnosisStep: Translation<typeof diagnosisSteps> = {
   reloadAddress: '其他服务器只在启动时读取修改后的配置行。数据验证完成后，请逐台重启它们，领导者最后。',
   raiseHeapTo:
     '在{setting}中将堆至少提高到 `-Xmx{gibibytes}g`；如果已达到该值，则加倍。堆应小于主机或容器的内存。',
+  loadRenewedCertificate: '密钥库 {file} 中已经有有效的证书，重启后即会加载。',
   renewCertificate: '保留密钥库 {file} 的副本，并将其替换为证书有效的密钥库。',
   trustEmptySnapshot:
     '在配置中加入 `snapshot.trust.empty=true`。服务器写入快照后将其删除。需要 3.5.6 或更高版本。',

@@ -302,6 +302,8 @@ export const fixMessages = defineMessages('fix', {
 
   certificateExpired:
     'Renew the certificate in the key store of each side that uses it. If the file is already new, restart the servers one at a time, so that they load it.',
+  expiredInUse:
+    'Renew the certificate in the key store of the client port, unless the file is already new. Then run `muster restart`, so that the servers load it.',
   certificateDates:
     'Compare both clocks with the dates that `keytool -list -v` shows, and renew any expired certificate. If the file is already new, restart the servers one at a time.',
   tlsOnPlainPort:

@@ -277,6 +277,8 @@ export const fix: Translation<typeof fixMessages> = {
 
   certificateExpired:
     '在使用该证书的每一方的密钥库中更新证书。如果文件已经是新的，请逐台重启服务器，使其加载新证书。',
+  expiredInUse:
+    '请续期客户端端口密钥库中的证书，除非该文件已经是新的。然后运行 `muster restart`，让服务器加载它。',
   certificateDates:
     '把双方的时钟与 `keytool -list -v` 显示的日期比较，并更新已过期的证书。如果文件已经是新的，请逐台重启服务器。',
   tlsOnPlainPort: '让客户端连接服务器的 `secureClientPort`；如果没有该端口，请先配置。',

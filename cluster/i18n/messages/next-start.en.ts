@@ -47,6 +47,12 @@ export const nextStartMessages = defineMessages('nextStart', {
     'Muster has no check for this change: {subject}. Clients that depend on it could lose their access. Check it.',
   noEarlierValues:
     '`{file}` was edited after the start, and Muster has no earlier copy. Compare it with its previous version, especially these settings: {names}.',
+  onlyInUse: 'Another server runs with these values, which does not show that clients can use it.',
+  unseenRemoval:
+    '`{file}` was edited after the start, and Muster has no earlier copy, so it cannot see whether a setting was removed. Compare it with its previous version.',
+  unseenCommand:
+    'The process has another limit of open files or another umask than its next start would get, and Muster has no earlier copy of {files}. Check whether the edit has removed `ulimit` or `umask`.',
+  pendingUnit: 'The files of {unit} have changed, and systemd has not loaded them.',
   pendingJars: 'Its libraries have changed.',
   addedSetting: 'The setting `{line}` is added.',
   removedSetting: 'The setting `{line}` is removed.',
@@ -73,5 +79,4 @@ export const nextStartMessages = defineMessages('nextStart', {
   basisUnderstood: 'The changes were read. No start was tried.',
   basisTried: 'A trial server started with the changes.',
   basisWithoutPeers: 'A trial server started with the changes. Joining the peers was not tried.',
-  basisWithoutCopy: 'Muster has no earlier `{file}`, so a removed setting can go unnoticed.',
 });

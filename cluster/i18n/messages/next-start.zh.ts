@@ -41,6 +41,12 @@ export const nextStart: Translation<typeof nextStartMessages> = {
   unjudgedChange: 'Muster 没有针对此变更的检查：{subject}。依赖它的客户端可能失去访问权限。请检查该变更。',
   noEarlierValues:
     '`{file}` 在启动后被编辑过，而 Muster 没有更早的副本。请将它与之前的版本比较，尤其是这些设置：{names}。',
+  onlyInUse: '另一台服务器正以这些值运行，但这并不说明客户端能够使用它。',
+  unseenRemoval:
+    '`{file}` 在启动后被编辑过，而 Muster 没有更早的副本，因此看不出是否有设置被删除。请与它的上一个版本比较。',
+  unseenCommand:
+    '该进程的打开文件数上限或 umask 与下次启动时将得到的不同，而 Muster 没有 {files} 的更早副本。请检查这次编辑是否删除了 `ulimit` 或 `umask`。',
+  pendingUnit: '{unit} 的文件已更改，但 systemd 尚未加载它们。',
   pendingJars: '它的库已更改。',
   addedSetting: '将添加设置 `{line}`。',
   removedSetting: '将移除设置 `{line}`。',
@@ -65,5 +71,4 @@ export const nextStart: Translation<typeof nextStartMessages> = {
   basisUnderstood: '已读取这些更改，但没有试验启动。',
   basisTried: '试验服务器已带着这些更改启动。',
   basisWithoutPeers: '试验服务器已带着这些更改启动，但没有试验加入其他服务器。',
-  basisWithoutCopy: 'Muster 没有更早的 `{file}`，因此可能发现不了被删除的设置。',
 };

@@ -50,7 +50,8 @@ export const restartMessages = defineMessages('restart', {
     'The quorum would depend on servers whose state is unknown: {ids}. Check all servers together.',
   secondQuorum:
     'Its next start has the voters {next}, while {running} are in use. Each list could form its own quorum. Edit the lists so that they add or remove only one voter. If the removed servers are gone for good, you can instead stop all servers, and start them with `muster recover`.',
-  leaderUnlisted: 'Its server list lacks the leader, {server}, as a voter. Restore that line.',
+  leaderUnlisted:
+    'Its server list lacks the leader, {server}, as a voter, so it could not rejoin. To remove {server}, first stop it, wait for a new leader, and restart the others without its source. Otherwise restore that line.',
   listUnknown:
     'The configuration was edited after the start, and the process does not report its server list. Check that the list is unchanged.',
   pendingSetting: '`{name}` changes from {running} to {next}.',
@@ -58,7 +59,10 @@ export const restartMessages = defineMessages('restart', {
   diskSpace:
     'The volume {mount} is {percent} % full, with {free} free. Enlarge it, or purge old snapshots and logs.',
   heap: 'The tree needs about {needed} of a heap of {heap}. Raise `-Xmx`, or find what has grown with `muster du`.',
-  certificate: 'The certificate {subject} has the expiry date {time}. Renew it, and then restart the server.',
+  certificateExpires: 'The certificate {subject} has the expiry date {time}.',
+  certificateExpired: 'The certificate {subject} expired at {time}.',
+  renewCertificate: 'Renew it, and then restart the server.',
+  loadCertificate: 'The process still presents it. A restart loads the one in the key store.',
   certificateUnread: 'The certificates in {files} were not checked. That needs `keytool` on the host.',
   largeSession:
     'Session {session} has {size} of ephemeral paths, and `jute.maxbuffer` is {limit}. Closing a session above that limit can stop every server. Delete some of its znodes, or raise the limit.',
@@ -97,6 +101,8 @@ export const restartMessages = defineMessages('restart', {
   testPortInConsole:
     'To test that port, connect one of your clients to a restarted server, or save their credentials in this connection. To go on untested, accept these losses.',
   withoutEffect: 'The following is still without effect on {servers}. {reason}',
+  notInForce: 'Correct that, and restart again. If it is intended, add `--accept-losses`.',
+  notInForceInConsole: 'Correct that, and restart again. If it is intended, accept these losses.',
   ineffectiveSetting: '`{name}` is {next} in the configuration, but the new process runs with {running}.',
   overriddenLine: 'A later line replaces `{line}` with the value {value}.',
   accept: 'Accept the reasons above, and continue?',
@@ -108,6 +114,10 @@ export const restartMessages = defineMessages('restart', {
   mayBeStopped:
     '{server} may be stopped. Begin the restart again to continue, or repair it with `muster recover`.',
   takeBack: 'To go back, undo the following on {servers}.',
+  takeBackPending: 'Undo it in the files of {servers} too, where any start would apply it.',
+  ifUntestedFails:
+    'If your clients cannot use that port, undo the change on {servers}, and in the files of {server}.',
+  stillPending: 'The changes on {servers} are still pending, and not in force.',
   interrupted: 'The restart was interrupted. It continues when you begin it again.',
   done: 'The ensemble commits.',
   leftOut: 'Left out and not serving: {servers}.',
@@ -136,6 +146,9 @@ export const restartMessages = defineMessages('restart', {
   clientsCannotStay:
     'Clients on {address} were connected before the restart. They now try port {port} of {server}, and cannot stay connected.',
   clientsRejected: 'Since its restart, {server} rejects clients: {message}',
+  sameChange: 'The same change is in force on {servers}.',
+  portOpened:
+    'Port {port} of {server} now accepts requests without a login, which it rejected before. Check whether the edit has removed a setting.',
   clientLossRemains:
     'Nothing has changed on {server} since it rejected clients. Correct it first. If you have corrected the clients instead, accept the loss (`--accept-losses`).',
   stageTls: 'negotiate TLS {version}',

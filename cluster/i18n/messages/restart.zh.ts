@@ -38,13 +38,17 @@ export const restart: Translation<typeof restartMessages> = {
   quorumUnknown: '法定人数将取决于状态未知的服务器：{ids}。请同时检查所有服务器。',
   secondQuorum:
     '它下次启动的投票成员为 {next}，而正在使用的是 {running}。两个列表可能各自形成法定人数。请修改列表，使其每次只增删一个投票成员。如果被移除的服务器已永久下线，也可以停止所有服务器，再用 `muster recover` 启动它们。',
-  leaderUnlisted: '它的服务器列表没有把领导者（{server}）列为投票成员。请恢复该行。',
+  leaderUnlisted:
+    '它的服务器列表没有把领导者（{server}）列为投票成员，因此它将无法重新加入。要移除{server}，请先停止它，等待选出新的领导者，然后在不指定其来源的情况下重启其余服务器。否则请恢复该行。',
   listUnknown: '配置在启动后被修改过，而进程未报告其服务器列表。请确认列表没有变化。',
   pendingSetting: '`{name}` 将从 {running} 变为 {next}。',
   pendingFiles: '启动后被修改：{files}。',
   diskSpace: '卷 {mount} 已使用 {percent}%，剩余 {free}。请扩容，或清理旧的快照和日志。',
   heap: '树约需 {needed}，而堆为 {heap}。请调高 `-Xmx`，或用 `muster du` 查找增长的部分。',
-  certificate: '证书 {subject} 的到期时间为 {time}。请续期，然后重启服务器。',
+  certificateExpires: '证书 {subject} 的到期时间为 {time}。',
+  certificateExpired: '证书 {subject} 已于 {time} 过期。',
+  renewCertificate: '请续期，然后重启服务器。',
+  loadCertificate: '该进程仍在出示它。重启后会加载密钥库中的证书。',
   certificateUnread: '未检查 {files} 中的证书。这需要主机上有 `keytool`。',
   largeSession:
     '会话 {session} 的临时节点路径共 {size}，而 `jute.maxbuffer` 为 {limit}。关闭超过该限制的会话可能使所有服务器停止。请删除它的部分节点，或调高限制。',
@@ -83,6 +87,8 @@ export const restart: Translation<typeof restartMessages> = {
   testPortInConsole:
     '如需测试该端口，请让一个客户端连接到已重启的服务器，或将其凭据保存到此连接中。如需不经测试而继续，请接受这些损失。',
   withoutEffect: '以下内容在{servers}上仍未生效。{reason}',
+  notInForce: '请先纠正，然后再次重启。如果这是有意的，请加上 `--accept-losses`。',
+  notInForceInConsole: '请先纠正，然后再次重启。如果这是有意的，请接受这些损失。',
   ineffectiveSetting: '配置中的 `{name}` 为 {next}，但新进程使用的是 {running}。',
   overriddenLine: '后面的一行将 `{line}` 的值替换为 {value}。',
   accept: '是否接受上述原因并继续？',
@@ -92,6 +98,9 @@ export const restart: Translation<typeof restartMessages> = {
   sameProcess: '{server} 仍是原来的进程。请检查它的停止和启动方式。',
   mayBeStopped: '{server} 可能处于停止状态。请重新发起重启以继续，或用 `muster recover` 修复。',
   takeBack: '如需回退，请在{servers}上撤销以下更改。',
+  takeBackPending: '也请在{servers}的文件中撤销它，否则任何一次启动都会应用它。',
+  ifUntestedFails: '如果客户端无法使用该端口，请在{servers}上以及{server}的文件中撤销该更改。',
+  stillPending: '{servers}上的更改仍待应用，尚未生效。',
   interrupted: '重启已中断。再次发起时将继续。',
   done: '集群可以提交。',
   leftOut: '已跳过且未提供服务：{servers}。',
@@ -119,6 +128,8 @@ export const restart: Translation<typeof restartMessages> = {
   clientsCannotStay:
     '{address} 上的客户端在重启前是已连接的。它们现在尝试连接 {server} 的端口 {port}，但无法保持连接。',
   clientsRejected: '{server} 自重启以来一直拒绝客户端：{message}',
+  sameChange: '同样的更改也已在{servers}上生效。',
+  portOpened: '{server}的端口 {port} 现在接受未登录的请求，而之前会拒绝。请检查这次编辑是否删除了某项设置。',
   clientLossRemains:
     '自 {server} 拒绝客户端以来，它没有任何变化。请先更正它。如果你更正的是客户端，请接受该损失（`--accept-losses`）。',
   stageTls: '协商 TLS {version} 连接',

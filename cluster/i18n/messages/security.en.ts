@@ -12,6 +12,8 @@ export const securityMessages = defineMessages('security', {
   keyUnverified:
     'Muster could not test the key in {file}. That needs a store with one key, and for PEM an unencrypted key and `openssl` on the host. Check the key.',
   expiredCertificate: 'A certificate in {file} expired at {time}, so it will be rejected. Renew it first.',
+  expiredOnPeer:
+    'The process of {server} uses a quorum certificate that expired at {time}, so no new connection to it succeeds. Renew its key store, and restart that server first. If most processes have an expired one, stop all servers, and start them with `muster recover`.',
   notYetValid: 'A certificate in {file} is not valid yet. Check the host’s clock, or wait until it is valid.',
   wrongKey: 'The key in {file} does not belong to the first certificate. Install the matching pair.',
   wrongUsage:

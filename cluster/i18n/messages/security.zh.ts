@@ -13,6 +13,8 @@ export const security: Translation<typeof securityMessages> = {
   keyUnverified:
     'Muster 无法测试 {file} 中的密钥。这要求库中只有一个密钥；对于 PEM，还要求密钥未加密且主机上有 `openssl`。请检查该密钥。',
   expiredCertificate: '{file} 中的证书已于 {time} 过期，因此会被拒绝。请先续期。',
+  expiredOnPeer:
+    '{server}的进程使用的法定人数证书已于 {time} 过期，因此与它的新连接都会失败。请续期其密钥库，并先重启该服务器。如果大多数进程的证书都已过期，请停止所有服务器，再用 `muster recover` 启动它们。',
   notYetValid: '{file} 中的证书尚未生效。请检查主机时钟，或等到证书生效。',
   wrongKey: '{file} 中的密钥与第一张证书不匹配。请安装相互匹配的密钥和证书。',
   wrongUsage: '{file} 中的证书不能用于此用途。请签发允许 digitalSignature, {usages} 的证书。',

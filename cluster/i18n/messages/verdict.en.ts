@@ -44,6 +44,7 @@ export const verdictMessages = defineMessages('verdict', {
     'The znode `/zookeeper/config` on {server} still names former servers, without a client port: {hosts}.',
   listUnread: 'Muster could not read the server list that {servers} gives to clients. {reason}',
   noSessionForList: 'The server gave no session, or rejected the request.',
+  restartForCertificate: 'No repair is needed. A rolling restart of {servers} loads the renewed certificate.',
   restartForList:
     'A leader keeps the list of its snapshot. Restart it, so that it stores its own as a follower. Then restart the clients that have read the wrong list.',
   rewriteForList:

@@ -40,6 +40,7 @@ export const verdict: Translation<typeof verdictMessages> = {
   outdatedList: '{server} 上的 znode `/zookeeper/config` 仍列有以前的服务器（不带客户端端口）：{hosts}。',
   listUnread: 'Muster 无法读取 {servers} 提供给客户端的服务器列表。{reason}',
   noSessionForList: '服务器没有提供会话，或拒绝了请求。',
+  restartForCertificate: '无需修复。滚动重启{servers}即可加载续期后的证书。',
   restartForList:
     '领导者会保留其快照中的列表。请重启它，使它作为跟随者保存自己的列表，然后重启读到过错误列表的客户端。',
   rewriteForList:

@@ -10,15 +10,37 @@ is_true() { case $1 in [Tt][Rr][Uu][Ee]) ;; *) return 1 ;; esac; }
 
 is_readable_file() { answers "$1" && [ -f "$1" ] && [ -r "$1" ] && ! is_denied "$1"; }
 
-# ZooKeeper turns its TLS settings into system properties, which the AdminServer lists from 3.6. Only a port of the
-# server's process is asked.
-read_system_properties() {
+# ask_admin_server COMMAND. Only a port of the server's process is asked.
+ask_admin_server() {
   admin_port=$(next_setting admin.serverPort) admin_host=$(next_setting admin.serverAddress) line_end=$(printf '\r')$newline
   case " $(listening_ports own_sockets)" in *" ${admin_port:=8080} "*) ;; *) return 0 ;; esac
   ! grep -Eq "^(server[.].*[:;]|[A-Za-z]*[cC]lientPort.)$admin_port([^0-9]|\$)" "$config" "${dynamic:-$config}" || return 0
   case $admin_host in '' | 0.0.0.0 | ::) admin_host=localhost ;; esac
-  system_properties=$(ask "$admin_host" "$admin_port" "GET /commands/system_properties HTTP/1.0$line_end$line_end" |
-    sed -En 's/^ *"(java[.]version|zookeeper[.]ssl[.][A-Za-z.]*)" *: *"(.*)".*/\1=\2/p')
+  ask "$admin_host" "$admin_port" "GET /commands/$1 HTTP/1.0$line_end$line_end"
+}
+
+# ZooKeeper turns each setting that its parser does not know into a system property, which the AdminServer lists from 3.6.
+read_system_properties() {
+  system_properties=$(ask_admin_server system_properties | sed -En 's/^ *"(java[.]version|zookeeper[.][A-Za-z0-9_.-]*)" *: *"(.*)".*/\1=\2/p')
+}
+
+# Compares the edited configuration with the process. The values can be secrets, so only the names are printed.
+print_compared_settings() {
+  echo "tlsProperties=$(for compared in $compared_settings; do printf '%s\t' "$compared=$(running_setting "$compared")"; done)"
+  same= removed= own_arguments=$newline$(java_arguments)
+  for name in $(printf '%s\n' "$system_properties" | sed -n 's/^zookeeper[.]\([^=]*\)=..*/\1/p'); do
+    configured=$(setting "$name")
+    if [ -z "$configured" ]; then
+      # ZooKeeper sets the first of these itself if it has a TLS port.
+      case $name:$own_arguments in authProvider.x509:* | *"$newline-Dzookeeper.$name="*) ;; *) removed="$removed $name" ;; esac
+    elif [ "$configured" = "$(last_value "$system_properties" "zookeeper.$name=")" ]; then same="$same $name"; fi
+  done
+  echo "sameSettings=$same"
+  # A property can also come from a file of arguments.
+  case $own_arguments in *"$newline@"* | *"$newline-XX:VMOptionsFile="*) return 0 ;; esac
+  printf '%s\n' "removedSettings=$removed" areSettingsCompared=yes
+  echo "reportedLimits=$(ask_admin_server configuration | sed -En 's/^ *"([a-z_]+)" *: *([0-9]+).*/\1=\2/p' |
+    sed -n 's/^max_client_cnxns=/maxClientCnxns=/p; s/^\(m..\)_session_timeout=/\1SessionTimeout=/p; s/^tick_time=/tickTime=/p' | tr '\n' '\t')"
 }
 
 # Without the system properties, this prints the value that the configuration has now. After an edit, the check then
@@ -32,7 +54,7 @@ running_setting() {
 describe_file() {
   judged=$judged$newline$2
   printf '%s\n' "$1File=$2" "$1State=$4"
-  if [ "$2" != "$3" ] || { [ -n "$2" ] && has_changed "$2"; }; then is_as_read "$2" "$3" || echo "$1Changed=yes"; fi
+  if [ "$2" != "$3" ] || { [ -n "$2" ] && has_changed "$2"; }; then is_as_read "$2" "$3" || { echo "$1Changed=yes" && is_store_changed=yes; }; fi
 }
 
 # Prints the certificates of PEM text as words, and never its keys.
@@ -197,17 +219,41 @@ print_jaas() {
   section=$(next_setting sasl.serverconfig) && print_section jaasClients "${section:-Server}"
 }
 
+# had_tls_client PORT is true if the socket table or an open log shows a connection.
+had_tls_client() {
+  cat "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6" | grep -Eq "^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F:]+ 0[1-9B] " && return
+  printf '%s\n' "$descriptors" | grep -E '[.](log|out)$' | sort -u | while read -r open_file; do
+    ! answers "$open_file" || tail -c 200000 "$open_file"
+  done | grep -Eq "DecoderException.*SSLHandshakeException|Authenticated Id .* 'x509'"
+}
+
+# After a change, only a handshake shows the certificate that the process presents. The server logs that it has rejected
+# the handshake, and then the invalid name of a second one, by which the diagnosis recognizes both as Muster's.
+print_served_certificate() {
+  tls_port=$(setting secureClientPort) tls_host=$(setting secureClientPortAddress)
+  [ -n "$tls_port" ] || tls_port=$port tls_host=$host
+  case " $(listening_ports own_sockets)" in *" $tls_port "*) ;; *) return 0 ;; esac
+  # A server loads its stores at its first TLS connection, and a check must not make it load changed ones.
+  [ -z "$is_store_changed" ] || had_tls_client "$tls_port" || { echo hadNoTlsClient=yes && return; }
+  have openssl && have timeout || return 0
+  case $tls_host in '' | 0.0.0.0 | ::) tls_host=localhost ;; *:*) tls_host="[$tls_host]" ;; esac
+  echo "servedCertificates=$(bounded 5 'program openssl' openssl s_client -showcerts -connect "$tls_host:$tls_port" | certificate_words)"
+  bounded 5 'program openssl' openssl s_client -connect "$tls_host:$tls_port" -servername "$tls_probe_name" >/dev/null
+}
+
 print_credentials() {
   unread_stores= system_properties=
   if [ -n "$is_config_changed" ]; then read_system_properties; fi
-  [ -z "$system_properties" ] || echo "tlsProperties=$(for compared in $compared_settings; do printf '%s\t' "$compared=$(running_setting "$compared")"; done)"
+  [ -z "$system_properties" ] || print_compared_settings
   if is_true "$(setting sslQuorum)" || is_true "$(setting portUnification)"; then
     print_store quorum ssl.quorum.keyStore
     print_store quorumTrust ssl.quorum.trustStore
   fi
   if [ -n "$(setting secureClientPort)" ] || is_true "$(next_setting client.portUnification)"; then
+    is_store_changed=
     print_store client ssl.keyStore
     print_store clientTrust ssl.trustStore
+    [ -z "$is_config_changed$is_store_changed" ] || print_served_certificate
   fi
   [ -z "${store_state-}" ] || echo "listedAddresses=$(listed_addresses)"
   print_jaas

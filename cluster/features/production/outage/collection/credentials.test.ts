@@ -62,3 +62,52 @@ it('returns of a PEM file only its certificates, and of the AdminServer only TLS
   expect(facts).toMatch(/TLSv1\.3.*CERTDATA/);
   expect(facts).not.toMatch(/PRIVDATA|hunter22/);
 });
+
+it('names the settings that the process shares with an edited configuration, and those that it lacks', {
+  tags: ['linux'],
+}, () => {
+  const config = join(
+    writeEvidence({ 'zoo.cfg': 'authProvider.1=A\nsnapCount=9\nssl.keyStore.password=hunter22\n' }),
+    'zoo.cfg',
+  );
+  const properties = [
+    'authProvider.1=A',
+    'snapCount=5',
+    'ssl.keyStore.password=hunter22',
+    'skipACL=yes',
+    'log.dir=/logs',
+    'authProvider.x509=B',
+  ];
+  const adminAnswer = [
+    ...properties.map((it) => `"zookeeper.${it.replace('=', '" : "')}"`),
+    '"max_client_cnxns" : 500,',
+  ].join('\n');
+  const factsWith = (flag: string) =>
+    credentialFacts({ config, adminAnswer, setup: `java_arguments() { echo ${flag}; }` });
+  expect(factsWith('-Dzookeeper.log.dir=/logs')).toMatchObject({
+    sameSettings: ' authProvider.1 ssl.keyStore.password',
+    removedSettings: ' skipACL',
+    areSettingsCompared: 'yes',
+    reportedLimits: 'maxClientCnxns=500',
+  });
+  expect(factsWith('@flags')).not.toHaveProperty('areSettingsCompared');
+});
+
+it.each([
+  ['true', ['CERTDATA', undefined]],
+  ['false', [undefined, 'yes']],
+])(
+  'makes a handshake after a change of a store only if the server has had a TLS client: %s',
+  { tags: ['linux'] },
+  (hadClient, expected) => {
+    const folder = writeEvidence({ 'key.pem': '' });
+    const config = join(
+      writeEvidence({ 'zoo.cfg': `secureClientPort=8080\nssl.keyStore.location=${folder}/key.pem\n` }),
+      'zoo.cfg',
+    );
+    const setup = `had_tls_client() { ${hadClient}; }; have() { :; }
+    bounded() { printf '%s\\n' '-----BEGIN CERTIFICATE-----' CERTDATA '-----END CERTIFICATE-----'; }`;
+    const { servedCertificates, hadNoTlsClient } = credentialFacts({ config, setup });
+    expect([servedCertificates?.trim(), hadNoTlsClient]).toEqual(expected);
+  },
+);

@@ -3,6 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { shellQuote } from '#base/command-text.ts';
 import { secretSettingPattern } from '#base/secrets.ts';
+import { tlsProbeName } from '#base/tls-probe-name.ts';
 import { comparedSettings } from '../diagnosis/next-start/security/settings.ts';
 import { deployments, otherConfigurations } from '../repair-plan/deployments.ts';
 import processes from '../repair-plan/steps/processes.sh?raw';
@@ -137,6 +138,7 @@ export function collectScript(settings: CollectSettings): string {
     ['confluent_logs', deployments.confluent.image?.dataLogDir],
     ['strimzi_data', deployments.strimzi.image?.dataDir],
     ['compared_settings', comparedSettings.join(' ')],
+    ['tls_probe_name', tlsProbeName],
     ['comparison_key', settings.hasSource ? comparisonKey : ''],
     ['shown_flag', shownFlag],
     ['secret_setting', secretSettingPattern()],

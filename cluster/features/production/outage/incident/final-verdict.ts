@@ -9,6 +9,7 @@ import { planMessages } from '#i18n/messages/plan.en.ts';
 import { verdictMessages } from '#i18n/messages/verdict.en.ts';
 import type { Examination } from '../diagnosis/analysis/analyze.ts';
 import { judgeEndState, type ServerStart } from '../diagnosis/next-start/end-state.ts';
+import { awaitingRenewedCertificate } from '../diagnosis/rules/expired-certificate.ts';
 import type { Host } from '../hosts/host.ts';
 import { memberName } from '../repair-plan/names.ts';
 import { isListed, isServing } from '../repair-plan/predicates.ts';
@@ -157,6 +158,11 @@ export async function finalVerdict(
     context.faults.every(
       ({ affects, needsData }) => !needsData && (affects === 'requests' || affects === 'client'),
     );
+  const renewed = awaitingRenewedCertificate(ensemble);
+  if (renewed.length > 0) {
+    const remedy = verdictMessages.restartForCertificate({ servers: renewed.join(', ') });
+    return { outcome: 'waiting', texts: [...texts, remedy], restart: renewed };
+  }
   if (hasCause && !(hasChanges && concernsOnlyClients))
     return { outcome: 'waiting', texts, ...(advice.length + unreachable.length === 0 && { restart: [] }) };
   if (hasCause) return { outcome: 'verified', texts };

@@ -30,6 +30,8 @@ export interface StartChanges {
   readonly changed: readonly string[];
   readonly notUnderstood: readonly string[];
   readonly unreadable: readonly string[];
+  /** The changed scripts of the operator whose earlier text no check has seen. */
+  readonly unseen: readonly string[];
   /**
    * The fingerprints of the inputs that the running process has used. A later check recognizes those inputs by them.
    */
@@ -110,6 +112,9 @@ export function findChanges(request: Request): StartChanges {
 
 const shown = (paths: readonly string[]) => [...new Set(paths.map((path) => posix.normalize(path)))].sort();
 
+const isOwnScript = (path: string, reading: Reading) =>
+  reading.shellScripts.has(path) && !reading.isOfRelease(path);
+
 function compare(request: Request, formerSteps: readonly Step[]): StartChanges {
   const { running, files, fingerprints } = request;
   const fingerprint = fingerprinter(request);
@@ -148,8 +153,8 @@ function compare(request: Request, formerSteps: readonly Step[]): StartChanges {
           : fingerprint.steps(path, reading.steps),
       );
     // Without an earlier text, the scripts of the release itself can be judged only by the commands that they reach.
-    const isOwn = reading.shellScripts.has(path) && !reading.isOfRelease(path);
-    return isOwn && otherLines(files.text(path)) !== '' && !isKnown(fingerprint.otherLines(path));
+    const hasCommands = isOwnScript(path, reading) && otherLines(files.text(path)) !== '';
+    return hasCommands && !isKnown(fingerprint.otherLines(path));
   };
   const notUnderstood = [
     ...changed.filter((path) => !isUnderstood(path) || hasOtherEdits(path)),
@@ -167,6 +172,7 @@ function compare(request: Request, formerSteps: readonly Step[]): StartChanges {
       ...logFiles.filter(hasChanged),
     ]),
     notUnderstood: shown(notUnderstood),
+    unseen: shown(changed.filter((path) => isOwnScript(path, reading) && !isKnown(fingerprint.seen(path)))),
     unreadable: shown(inputs.filter((path) => isUnreadable(path, reading))),
     fingerprints: [
       ...[...inputs, ...logFiles].flatMap((path) =>

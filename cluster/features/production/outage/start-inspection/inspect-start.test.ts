@@ -14,6 +14,21 @@ describe('a start by a script', () => {
   });
 
   it.each([
+    ['LimitNOFILE=65536', false, '/opt/zk/conf/java.env'],
+    ['LimitNOFILE=65536', true, ''],
+    ['LimitNOFILE=4096', false, ''],
+  ])(
+    'finds a script that may have lost `ulimit` in a process with %s (checked before: %s)',
+    async (inherited, wasChecked, expected) => {
+      const host = installedHost({ [env]: 'HEAP=64' });
+      host.records = { inherited, ownInherited: 'LimitNOFILE=4096' };
+      if (wasChecked) await host.inspect();
+      host.write(env, 'HEAP=512');
+      expect((await host.inspect())['unseenScripts']).toBe(expected);
+    },
+  );
+
+  it.each([
     ['HEAP=512', 'yes -Xmx512m'],
     ['# A comment\nA=-Xss1m\nexport FLAGS="$A ${B:--Xms8m}"', 'yes -Xmx64m -Xss1m -Xms8m'],
     ['if [ "$(hostname)" = zk-1 ]; then HEAP=1; else HEAP=2; fi', unknown],

@@ -10,7 +10,7 @@ import { type CheckedCommand, checkCommand } from './check-command.ts';
 import { isTriedSetting, propertyIn, securityName, sortFlags } from './flags.ts';
 import { type GivenSupervisor, startScriptOf } from './follow-start.ts';
 import { HostFacts, HostFiles } from './host-files.ts';
-import { type RunningProcess, runningProcess } from './running-process.ts';
+import { type RunningProcess, runningProcess, variablesIn } from './running-process.ts';
 import type { FactsRequest } from './scripts.ts';
 import { runTrial, type TrialCommand, type TrialHost, type TrialResult, trialMemoryKiBMin } from './trial.ts';
 
@@ -147,6 +147,8 @@ export class StartInspector {
     const list = (paths: readonly string[]) =>
       [...new Set(paths.map((path) => posix.normalize(path)))].join('\t');
     const before = (key: string) => server.values.get(key)?.split('\t').filter(Boolean) ?? [];
+    const recorded = check.settings.get(server.values.get('name') ?? '') ?? [];
+    const removed = server.values.get('removedSettings')?.match(/\S+/g) ?? [];
     return {
       nextStart: start.launch === null ? 'opaque' : 'launched',
       launcher: start.launcher,
@@ -169,7 +171,9 @@ export class StartInspector {
       unwritableFolder: rewrites ? command.readOnlyFolder : undefined,
       unreadFiles: list(changes.unreadable),
       unfollowedFiles: list([...start.reader.reading.withUnknownInputs]),
-      untriedSettings: [...server.settings, ...(check.settings.get(server.values.get('name') ?? '') ?? [])]
+      unseenScripts: hasOtherInheritance(next) ? list(changes.unseen) : '',
+      newestInputAt: String(newestChange([...before('judgedFiles'), ...changes.inputs], files)),
+      untriedSettings: [...server.settings, ...recorded, ...removed.map((name) => [name, ''])]
         .flatMap(([name, value]) => (isTriedSetting(`${name}=${value}`) ? [] : name))
         .join(' '),
       untriedFlags: command.untriedFlags.join(' '),
@@ -227,6 +231,21 @@ export class StartInspector {
       control.output.replace(/\S*[\d/]\S*/g, '') === result.output.replace(/\S*[\d/]\S*/g, '');
     return { trial: isAlike ? 'inconclusive' : 'failed', trialOutput: result.output };
   }
+}
+
+const newestChange = (paths: readonly string[], files: HostFiles): number =>
+  Math.max(
+    0,
+    ...paths.map((path) => files.status(path)).map((it) => (it?.kind === 'file' ? it.changedAt : 0)),
+  );
+
+/** A removed `ulimit` or `umask` shows in a process that has other values than its unit, or a new login, would give it. */
+function hasOtherInheritance({ files: { facts } }: NextStart): boolean {
+  const [running, next] = [
+    facts.record('inherited'),
+    facts.record('unit') || facts.record('ownInherited'),
+  ].map((text) => variablesIn(text, '\n'));
+  return [...(running ?? [])].some(([name, value]) => Math.abs(Number(next?.get(name)) - Number(value)) > 0);
 }
 
 /** The security flags with a new value that the manifest hides. Opening a store tests its password. */

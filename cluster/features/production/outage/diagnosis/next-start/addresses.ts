@@ -121,7 +121,7 @@ export function addressObstacles(server: Participant): Obstacles {
   return endingListeners(server).flatMap(({ own, next, isMonitoring }) => {
     const running = listenerText(own);
     if (next?.address === undefined)
-      return isMonitoring ? [] : untested(messages.mayStopListening({ running }));
+      return isMonitoring ? [] : untested(messages.mayStopListening({ running }), { endingPort: own.port });
     const change = {
       running,
       next: listenerText({ ...next, address: next.address }),

@@ -3,7 +3,7 @@
 import { escapeControls } from '#base/command-text.ts';
 import { secretRemover } from '#base/secrets.ts';
 import { sizeText } from '#base/size-text.ts';
-import { concatText, type DisplayText } from '#i18n/message.ts';
+import type { DisplayText } from '#i18n/message.ts';
 import { nextStartMessages as messages } from '#i18n/messages/next-start.en.ts';
 import { restartMessages } from '#i18n/messages/restart.en.ts';
 import {
@@ -26,7 +26,6 @@ import {
   treeBytesOf,
 } from '../servers/running-state.ts';
 import { type Obstacles, obstaclesOfKind } from './obstacle.ts';
-import { configurationName, lacksEarlierCopy } from './untried-settings.ts';
 
 const { unsafe, untested, unavoidable } = obstaclesOfKind('configuration');
 
@@ -38,19 +37,12 @@ export const commandObstacles = (server: Participant): Obstacles =>
     (check) => check(server),
   );
 
-function testedText(server: Participant, changes: readonly DisplayText[]): DisplayText {
+/** Says what was tested, and what was not. */
+export function basisOfYes(server: Participant, changes: readonly DisplayText[]): DisplayText {
   if (collected(server, 'trial') === 'passed')
     return nextList(server).length > 1 ? messages.basisWithoutPeers : messages.basisTried;
   if (changes.length > 0) return messages.basisUnderstood;
   return collected(server, 'nextStart') === 'launched' ? messages.basisUnchanged : messages.basisNotFollowed;
-}
-
-/** Says what was tested, and what was not. */
-export function basisOfYes(server: Participant, changes: readonly DisplayText[]): DisplayText {
-  const tested = testedText(server, changes);
-  return changes.length > 0 && lacksEarlierCopy(server)
-    ? concatText`${tested} ${messages.basisWithoutCopy({ file: configurationName(server) })}`
-    : tested;
 }
 
 /** A script or a JVM can print a flag together with its password. */
@@ -92,10 +84,12 @@ function checkInputs(server: Participant): Obstacles {
   const changed = collectedPaths(server, 'untestedFiles');
   const unfollowed = collectedPaths(server, 'unfollowedFiles');
   const flags = collected(server, 'untriedFlags');
+  const unseen = collectedPaths(server, 'unseenScripts');
   return [
     ...(unread ? untested(messages.unreadInputs({ files: unread })) : []),
     ...(changed ? untested(restartMessages.untestedFiles({ files: changed })) : []),
     ...(unfollowed ? untested(messages.unfollowedInputs({ files: unfollowed })) : []),
+    ...(unseen ? untested(messages.unseenCommand({ files: unseen }), { isTriedByRestart: true }) : []),
     ...(flags ? untested(messages.untriedFlags({ flags: escapeControls(flags) })) : []),
   ];
 }

@@ -17,7 +17,7 @@ const edited = (config: readonly string[], recorded: string) => ({
 
 it.each([
   ['may be new', [line], '', [], /^unknown.*no earlier copy.*`ssl.newOption`/],
-  ['is in use on an unedited peer', [line], '', [line], /^yes/],
+  ['is in use on an unedited peer', [line], '', [line], /^unknown.*Another server runs/],
   ['was in use at an earlier check', [line], line, [], /^yes/],
   ['was added since, although a peer has it', [line], 'tickTime=2000', [line], /^unknown/],
   ['was removed since', [], line, [], /^unknown/],

@@ -4,12 +4,15 @@ import type { DisplayText } from '#i18n/message.ts';
 
 export type Obstacles = readonly RestartObstacle[];
 
+/** Among the settings of an obstacle, it stands for those that Muster cannot see. */
+export const anySetting = '*';
+
+type Details = Omit<RestartObstacle, 'kind' | 'safe' | 'what' | 'isConfirmable'>;
+
 export function obstaclesOfKind(kind: RestartObstacle['kind']) {
   const create =
     (safe: RestartObstacle['safe'], isConfirmable: boolean) =>
-    (what: DisplayText, more?: Pick<RestartObstacle, 'settings' | 'needsRecovery'>): Obstacles => [
-      { kind, safe, what, isConfirmable, ...more },
-    ];
+    (what: DisplayText, more?: Details): Obstacles => [{ kind, safe, what, isConfirmable, ...more }];
   return {
     unsafe: create('no', false),
     unknown: create('unknown', false),

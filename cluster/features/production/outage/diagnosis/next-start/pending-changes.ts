@@ -11,6 +11,7 @@ import { listenerText } from '../servers/listeners.ts';
 import { versionOf } from '../servers/queries.ts';
 import {
   collected,
+  collectedWords,
   isConfigurationEdited,
   nextList,
   runningList,
@@ -55,6 +56,7 @@ export function pendingChanges(server: Participant): readonly DisplayText[] {
   const files = [
     ...new Set([...edited.flatMap((it) => (it ? escapeControls(it) : [])), ...changedSubjects(server)]),
   ].join(', ');
+  const unit = collected(server, 'reloadPending');
   const hasNewRelease =
     (collected(server, 'nextRelease') ?? versionOf(server)) !== versionOf(server) &&
     versionOf(server) !== undefined;
@@ -67,6 +69,10 @@ export function pendingChanges(server: Participant): readonly DisplayText[] {
           : [],
     ),
     ...addedAndRemoved(server),
+    ...reportedRemovals(server).map((line) =>
+      nextStartMessages.removedSetting({ line: escapeControls(line) }),
+    ),
+    ...(unit ? [nextStartMessages.pendingUnit({ unit: escapeControls(unit) })] : []),
     ...(collected(server, 'changedJars') && !hasNewRelease ? [nextStartMessages.pendingJars] : []),
     ...pendingFlags(server),
     ...givenUpListeners(server).map((it) => nextStartMessages.stopsListening({ running: listenerText(it) })),
@@ -88,6 +94,19 @@ function addedAndRemoved(server: Participant): readonly DisplayText[] {
       ? nextStartMessages.addedSetting({ line })
       : [];
   });
+}
+
+/** Without an earlier check, the process shows a removed line by a property, or by a limit other than the default. */
+function reportedRemovals(server: Participant): readonly string[] {
+  if (!isConfigurationEdited(server) || collected(server, 'recordedSettings')) return [];
+  const running = runningSettings(server);
+  const tickMs = Number(running.get('tickTime'));
+  const defaults = { maxClientCnxns: 60, minSessionTimeout: 2 * tickMs, maxSessionTimeout: 20 * tickMs };
+  const limits = Object.entries(defaults).flatMap(([name, value]) => {
+    const isOther = Math.abs(Number(running.get(name)) - value) > 0;
+    return isOther && !server.settings.has(name) ? `${name}=${running.get(name)}` : [];
+  });
+  return [...collectedWords(server, 'removedSettings'), ...limits];
 }
 
 function pendingFlags(server: Participant): readonly DisplayText[] {

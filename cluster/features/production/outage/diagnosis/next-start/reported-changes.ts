@@ -1,4 +1,5 @@
 /** Gives each change that a collection reports to the rule that judges it. A change without a rule is "unknown". */
+import type { RestartObstacle } from '#api/outage/restart-check.ts';
 import { escapeControls } from '#base/command-text.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { nextStartMessages } from '#i18n/messages/next-start.en.ts';
@@ -39,8 +40,9 @@ const doubts: Readonly<Record<`${FileName}Changed` | 'changedSecrets', Doubt | n
   changedSecrets: messages.changedSecrets,
 };
 
-/** The names by which the operator knows a file that the next start no longer has. */
+/** The settings that name these files. The operator knows by them a file that the next start no longer has. */
 const settingOfFile: Readonly<Record<string, string>> = {
+  clientChanged: 'ssl.keyStore.location',
   clientTrustChanged: 'ssl.trustStore.location',
   jaasChanged: 'java.security.auth.login.config',
 };
@@ -62,7 +64,17 @@ function reportedChanges(server: Participant) {
   return [...new Set([...reported, ...switched])].map((fact) => ({
     subject: subjectOf(server, fact),
     doubt: fact in rules ? rules[fact] : nextStartMessages.unjudgedChange,
+    credentials: credentialsOf(server, fact),
+    // Without this fact, the file is as it was, and the configuration names another.
+    setting: reported.includes(fact) ? undefined : settingOfFile[fact],
   }));
+}
+
+/** A JAAS file with sections for the quorum alone is taken to have had no logins of clients. */
+function credentialsOf(server: Participant, fact: string): RestartObstacle['credentials'] {
+  if (fact.startsWith('client')) return 'tls';
+  const isForQuorum = collected(server, 'jaasLearner') && !collected(server, 'jaasClients');
+  return fact.startsWith('jaas') && !isForQuorum ? 'login' : undefined;
 }
 
 /** The files and settings that have changed, beside those in `editedFiles`. */
@@ -70,4 +82,11 @@ export const changedSubjects = (server: Participant): readonly string[] =>
   reportedChanges(server).map(({ subject }) => subject);
 
 export const changeObstacles = (server: Participant): Obstacles =>
-  reportedChanges(server).flatMap(({ subject, doubt }) => (doubt ? untested(doubt({ subject })) : []));
+  reportedChanges(server).flatMap(({ subject, doubt, credentials, setting }) =>
+    doubt
+      ? untested(doubt({ subject }), {
+          ...(credentials && { credentials }),
+          ...(setting && { settings: [setting] }),
+        })
+      : [],
+  );

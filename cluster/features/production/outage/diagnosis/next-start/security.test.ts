@@ -221,3 +221,25 @@ it.each<[string, RegExp, ServerEvidence, ServerEvidence]>([
 ])('judges %s', (_, expected, common, change) => {
   expect(judge(common, change)).toMatch(expected);
 });
+
+it('does not take cipher suites for tested that no process has negotiated', () => {
+  const at = (stage: number) =>
+    merge(config(...protocols.TLS.lines(stage)), { log: protocols.TLS.log(stage) });
+  const [suites, next] = [
+    merge(stores, config('ssl.quorum.ciphersuites=A')),
+    merge(at(2), edited, { log: protocols.TLS.log(1) }),
+  ];
+  expect(judge(suites, next, at(1), at(1))).toMatch(/^unknown.*ciphersuites/);
+  expect(judge(suites, next, at(2), at(1))).toBe('yes');
+});
+
+it('calls the quorum certificate expired that the process of the leader still uses', () => {
+  const expired = leaf({ years: [2020, 2021] });
+  const stale = merge(renewed(leaf()), facts(`recordedQuorumCertificates=${expired.certificate}`));
+  expect(judge(withTls, {}, {}, stale)).toMatch(/^no.*zk-3 uses a quorum certificate that expired at 2021/);
+  expect(judge(withTls, {}, {}, store('quorum', expired))).toMatch(/^no.*zk-3 uses/);
+  expect(judge(withTls, {}, stale)).toBe('yes');
+  expect(judge(withTls, {}, {}, merge(stale, config('sslQuorumReloadCertFiles=true')))).not.toContain(
+    'expired',
+  );
+});

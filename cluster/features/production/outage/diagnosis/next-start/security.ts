@@ -18,7 +18,7 @@ import { type Obstacles, obstaclesOfKind } from './obstacle.ts';
 import { clientCertificateObstacles, quorumCertificateObstacles } from './security/certificates.ts';
 import { loginObstacles } from './security/logins.ts';
 import { isTrue, negotiatedSettings, reportedSetting, servingPeers } from './security/settings.ts';
-import { connectingStage, nextStage, sasl, stageObstacles, tls } from './security/stages.ts';
+import { connectingStage, nextStage, runningStages, sasl, stageObstacles, tls } from './security/stages.ts';
 
 const { unsafe, untested } = obstaclesOfKind('configuration');
 
@@ -50,19 +50,24 @@ function runningValue(server: Participant, name: string): string | undefined {
   return configured === '' ? (flagOf(server, 'jvmFlags', `-Dzookeeper.${name}=`) ?? '') : configured;
 }
 
-/** A value is known to work if a serving process has it. The default is accepted unless a process has another value. */
+/**
+ * A value is known to work if a serving process connects with it. The default is accepted unless a process has another
+ * value. A process of an earlier stage has never negotiated its value, which the first restart then tries.
+ */
 function checkNegotiation(server: Participant, ensemble: Ensemble): Obstacles {
   const servers = [server, ...servingPeers(server, ensemble)];
-  return negotiatedSettings
-    .filter((name) => (nextStage(name.startsWith('ssl.') ? tls : sasl, server) ?? 0) >= connectingStage)
-    .flatMap((name) => {
-      const next = nextSettingOf(server, name) ?? '';
-      const running = servers.flatMap((it) => runningValue(it, name) ?? []);
-      const isKnownToWork = running.includes(next) || (next === '' && running.length === 0);
-      return isKnownToWork
-        ? []
-        : untested(restartMessages.untestedSetting({ line: escapeControls(`${name}=${next}`) }));
-    });
+  return negotiatedSettings.flatMap((name) => {
+    const protocol = name.startsWith('ssl.') ? tls : sasl;
+    if ((nextStage(protocol, server) ?? 0) < connectingStage) return [];
+    const next = nextSettingOf(server, name) ?? '';
+    const running = servers.flatMap((it) => runningValue(it, name) ?? []);
+    const connectsWithIt = (it: Participant) =>
+      runningValue(it, name) === next &&
+      runningStages(protocol, it, ensemble).some((stage) => stage >= connectingStage);
+    if (next === '' ? running.length === 0 || running.includes('') : servers.some(connectsWithIt)) return [];
+    const what = restartMessages.untestedSetting({ line: escapeControls(`${name}=${next}`) });
+    return untested(what, running.includes(next) ? { isTriedByRestart: true } : {});
+  });
 }
 
 /** The default factory throws an exception for a secure port. */

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { judgeFirst, participantOf, type ServerEvidence } from '../testing/serving-ensemble.ts';
 import { basisOfYes } from './command.ts';
+import { pendingChanges } from './pending-changes.ts';
 import { membershipObstacles } from './quorum.ts';
 import { untriedSettingObstacles } from './untried-settings.ts';
 import { upgradeObstacles } from './upgrade.ts';
@@ -11,6 +12,8 @@ const edited = (config: readonly string[], ...facts: string[]): ServerEvidence =
   facts: ['editedConfig=yes', `untriedSettings=${config.map((it) => it.split('=')[0]).join(' ')}`, ...facts],
 });
 const tls = 'clientInUse=yes';
+const quorumStores = ['sslQuorum=true', ...stores.map((it) => it.replace('ssl', 'ssl.quorum'))];
+const byPerson = ['config=/zoo.cfg', 'editedFiles=/zoo.cfg'];
 
 it.each<[string, readonly ServerEvidence[], RegExp]>([
   [
@@ -25,16 +28,58 @@ it.each<[string, readonly ServerEvidence[], RegExp]>([
     /^yes/,
   ],
   ['leaves a store to the AdminServer', [edited(stores, tls, 'tlsProperties=a=b')], /^yes/],
-  ['accepts the stores of an unedited peer', [edited(stores, tls), { config: stores }], /^yes/],
+  [
+    'takes no peer for a test of the stores',
+    [edited(stores, tls), { config: stores }],
+    /^unknown.*Another server runs/,
+  ],
+  [
+    'accepts the quorum stores of a peer',
+    [edited(quorumStores, 'quorumInUse=yes'), { config: quorumStores }],
+    /^yes/,
+  ],
+  ['cannot see a removed setting', [edited([], ...byPerson), {}], /^unknown.*whether a setting was removed/],
+  [
+    'sees in an earlier check that none was removed',
+    [edited([], ...byPerson, 'recordedSettings=a=b')],
+    /^yes/,
+  ],
+  ['sees that in the AdminServer too', [edited([], ...byPerson, 'areSettingsCompared=yes')], /^yes/],
+  [
+    'accepts a value that the AdminServer reports',
+    [edited(['authProvider.1=A'], 'sameSettings=authProvider.1')],
+    /^yes/,
+  ],
+  [
+    'names a removed setting that the AdminServer reports',
+    [edited([], 'untriedSettings=authProvider.1', 'removedSettings=authProvider.1')],
+    /^unknown.*with `authProvider.1=`/,
+  ],
+  [
+    'misses the provider of the logins',
+    [edited([], ...byPerson, 'jaasClients=digestModule')],
+    /`authProvider.1`/,
+  ],
   ['ignores the stores of a server without TLS', [edited(stores)], /^yes/],
 ])('after an edit of the configuration, %s', (_, servers, expected) => {
   expect(judgeFirst(untriedSettingObstacles, servers)).toMatch(expected);
 });
 
-it('says in a "yes" what it could not see and did not try', () => {
+it('says in a "yes" what it did not try', () => {
   expect(String(basisOfYes(participantOf(1, edited([], 'trial=passed')), ['A change.']))).toMatch(
-    /Joining the peers was not tried.*no earlier `zoo.cfg`/,
+    /Joining the peers was not tried/,
   );
+});
+
+it.each([
+  [['removedSettings=skipACL'], ['The setting `skipACL` is removed.']],
+  [
+    ['reportedLimits=maxClientCnxns=500\ttickTime=2000\tmaxSessionTimeout=40000'],
+    ['The setting `maxClientCnxns=500` is removed.'],
+  ],
+  [['reloadPending=zk.service'], ['The files of zk.service have changed, and systemd has not loaded them.']],
+])('shows %j as pending without an earlier check', (facts, expected) => {
+  expect(pendingChanges(participantOf(1, edited([], ...facts))).map(String)).toEqual(expected);
 });
 
 const sasl = ['enableSasl', 'learnerRequireSasl', 'serverRequireSasl'].map((it) => `quorum.auth.${it}=true`);

@@ -2,6 +2,7 @@
 
 import { posix } from 'node:path';
 import { escapeControls } from '#base/command-text.ts';
+import { concatText } from '#i18n/message.ts';
 import { nextStartMessages as messages } from '#i18n/messages/next-start.en.ts';
 import { restartMessages } from '#i18n/messages/restart.en.ts';
 import type { Ensemble, Participant } from '../servers/ensemble.ts';
@@ -13,7 +14,7 @@ import {
   isConfigurationEdited,
   runningSettings,
 } from '../servers/running-state.ts';
-import { type Obstacles, obstaclesOfKind } from './obstacle.ts';
+import { anySetting, type Obstacles, obstaclesOfKind } from './obstacle.ts';
 import { recordedSetting } from './security/settings.ts';
 import { connectingStage, runningStages, tls } from './security/stages.ts';
 
@@ -26,12 +27,26 @@ const judgedSetting =
 /** The check of the credentials opens the stores. It can tell whether they are the same only from an earlier location. */
 const storeSetting = /^ssl\.(?:quorum\.)?(?:key|trust)Store\./;
 
-/** The configuration was edited after the start, and no earlier check has seen what the process read. */
-export const lacksEarlierCopy = (server: Participant): boolean =>
-  isConfigurationEdited(server) && collected(server, 'recordedSettings') === undefined;
+const loginSetting = /^(?:authProvider\.|sasl\.|kerberos\.)/;
 
-export const configurationName = (server: Participant): string =>
+const configurationName = (server: Participant): string =>
   escapeControls(posix.basename(collected(server, 'config') ?? 'zoo.cfg'));
+
+/** Someone has edited the configuration, and neither an earlier check nor the AdminServer shows what the process read. */
+function mayHideRemoval(server: Participant): boolean {
+  const files = collected(server, 'editedFiles')?.split('\t') ?? [];
+  return (
+    ['config', 'startConfig'].some((name) => files.includes(collected(server, name) ?? '')) &&
+    ['recordedSettings', 'areSettingsCompared'].every((name) => collected(server, name) === undefined)
+  );
+}
+
+/** A login gives no permission without its provider, so a server with logins has probably had that line. */
+function missingProvider(server: Participant): readonly string[] {
+  const names = [...server.settings.keys(), ...collectedWords(server, 'jvmFlags')];
+  const hasProvider = names.some((name) => name.includes('authProvider.'));
+  return collected(server, 'jaasClients') && !hasProvider ? ['authProvider.1'] : [];
+}
 
 /**
  * The locations of the stores that the process uses, unless its AdminServer has reported them. A location that the
@@ -50,26 +65,63 @@ function unreportedStores(server: Participant, ensemble: Ensemble): readonly str
     );
 }
 
-/** A setting is unchanged only if the process, an earlier check or else an unedited peer shows its value in use. */
+const valueIn = ({ settings }: Participant, name: string) => settings.get(name)?.value ?? '';
+
+/** The value in the server's own process. It is empty if the process lacks the setting, and undefined if that is unknown. */
+export const valueInUse = (server: Participant, name: string): string | undefined =>
+  collectedWords(server, 'sameSettings').includes(name)
+    ? valueIn(server, name)
+    : (runningSettings(server).get(name) ?? recordedSetting(server, name));
+
 export function untriedSettingObstacles(server: Participant, ensemble: Ensemble): Obstacles {
   if (!isConfigurationEdited(server)) return [];
-  const peers = ensemble.servers.filter((it) => hasResponded(it) && !isConfigurationEdited(it));
-  const valueIn = ({ settings }: Participant, name: string) => settings.get(name)?.value ?? '';
-  const runningValue = (name: string) => runningSettings(server).get(name) ?? recordedSetting(server, name);
   const lineOf = (name: string) => escapeControls(`${name}=${valueIn(server, name)}`);
+  const removed = collectedWords(server, 'removedSettings');
   const unjudged = [...new Set(collectedWords(server, 'untriedSettings'))].filter(
     (name) => !storeSetting.test(name) && !judgedSetting.test(lineOf(name)),
   );
-  const changed = unjudged.filter((name) => ![undefined, valueIn(server, name)].includes(runningValue(name)));
-  const unknown = [...unjudged, ...unreportedStores(server, ensemble)].filter(
+  const changed = unjudged.filter(
     (name) =>
-      runningValue(name) === undefined && !peers.some((it) => valueIn(it, name) === valueIn(server, name)),
+      removed.includes(name) || ![undefined, valueIn(server, name)].includes(valueInUse(server, name)),
   );
-  const names = unknown.map((name) => `\`${escapeControls(name)}\``).join(', ');
+  const unseen = [...unjudged, ...unreportedStores(server, ensemble)].filter(
+    (name) => valueInUse(server, name) === undefined && !changed.includes(name),
+  );
   return [
-    ...changed.flatMap((name) => untested(restartMessages.untestedSetting({ line: lineOf(name) }))),
-    ...(names
-      ? untested(messages.noEarlierValues({ file: configurationName(server), names }), { settings: unknown })
-      : []),
+    ...changed.flatMap((name) =>
+      untested(restartMessages.untestedSetting({ line: lineOf(name) }), {
+        settings: [name],
+        ...(loginSetting.test(name) ? { credentials: 'login' } : credentialsOf([name])),
+      }),
+    ),
+    ...unseenObstacles(server, ensemble, unseen),
   ];
+}
+
+const credentialsOf = (names: readonly string[]) =>
+  names.some((name) => /^ssl\.(?!quorum\.)/.test(name)) ? { credentials: 'tls' as const } : {};
+
+/**
+ * A peer whose process has a value shows that a server starts and joins with it, so that value needs no confirmation.
+ * The peer may have been restarted a minute ago, and reject every client, so the value stays unknown.
+ */
+function unseenObstacles(server: Participant, { servers }: Ensemble, unseen: readonly string[]): Obstacles {
+  const peers = servers.filter((it) => hasResponded(it) && !isConfigurationEdited(it));
+  const isOnPeer = (name: string) => peers.some((it) => valueIn(it, name) === valueIn(server, name));
+  const [file, isHidden] = [configurationName(server), mayHideRemoval(server)];
+  const settings = [...unseen, ...(isHidden ? missingProvider(server) : [])].filter(
+    (name) => !(name.startsWith('ssl.quorum.') && isOnPeer(name)),
+  );
+  if (settings.length === 0)
+    return isHidden
+      ? untested(messages.unseenRemoval({ file }), { settings: [anySetting], isTriedByRestart: true })
+      : [];
+  const what = messages.noEarlierValues({
+    file,
+    names: settings.map((name) => `\`${escapeControls(name)}\``).join(', '),
+  });
+  const details = { settings: [...settings, ...(isHidden ? [anySetting] : [])], ...credentialsOf(settings) };
+  return settings.every(isOnPeer)
+    ? untested(concatText`${what} ${messages.onlyInUse}`, { ...details, isTriedByRestart: true })
+    : untested(what, details);
 }

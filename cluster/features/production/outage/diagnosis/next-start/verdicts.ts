@@ -130,7 +130,9 @@ export function judgeStart(
     ...(isInspected(server, servers) ? [] : ifUninspected),
     ...nextListObstacles(server, servers.ensemble),
   ];
-  return describeServer(server, obstaclesOf(server, servers, further));
+  // What only the clients of a restarted server can show does not keep it from returning.
+  const obstacles = obstaclesOf(server, servers, further).filter((it) => !it.isTriedByRestart);
+  return describeServer(server, obstacles);
 }
 
 /**

@@ -1,12 +1,13 @@
 /** Risks that follow from a server's sizes, dates and release rather than from a setting. */
 import { escapeControls } from '#base/command-text.ts';
 import { sizeText } from '#base/size-text.ts';
-import type { DisplayText } from '#i18n/message.ts';
+import { concatText, type DisplayText } from '#i18n/message.ts';
 import { nextStartMessages } from '#i18n/messages/next-start.en.ts';
 import { restartMessages as messages } from '#i18n/messages/restart.en.ts';
 import type { Participant } from '../servers/ensemble.ts';
 import { dataOf, statusOf, versionOf } from '../servers/queries.ts';
 import {
+  certificateInUse,
   certificatesOf,
   collected,
   collectedWords,
@@ -66,14 +67,20 @@ export const measuredRisks: Readonly<Record<string, (server: Participant) => rea
   },
   certificate(server) {
     const files = collected(server, 'unreadStores');
+    const stored = [...certificatesOf(server, 'quorum'), ...certificatesOf(server, 'client')].filter(
+      (it) => it !== null,
+    );
+    const replaced = (['quorum', 'client'] as const)
+      .flatMap((store) => certificateInUse(server, store) ?? [])
+      .filter(({ certificate }) => stored.every((it) => !it.certificate.raw.equals(certificate.raw)));
     return [
       ...(files ? [{ urgency: 0, what: messages.certificateUnread({ files: escapeControls(files) }) }] : []),
-      ...[...certificatesOf(server, 'quorum'), ...certificatesOf(server, 'client')]
-        .filter((it) => it !== null)
-        .map(({ subject, time, remainingMs }) => ({
-          urgency: 1 - remainingMs / certificateWarningMs,
-          what: messages.certificate({ subject: escapeControls(subject), time }),
-        })),
+      ...[...stored, ...replaced].map((it) => {
+        const dates = { subject: escapeControls(it.subject), time: it.time };
+        const state = (it.remainingMs > 0 ? messages.certificateExpires : messages.certificateExpired)(dates);
+        const fix = stored.includes(it) ? messages.renewCertificate : messages.loadCertificate;
+        return { urgency: 1 - it.remainingMs / certificateWarningMs, what: concatText`${state} ${fix}` };
+      }),
     ];
   },
   // Before 3.6, the transaction that closes a session does not list its znodes (ZOOKEEPER-4306).

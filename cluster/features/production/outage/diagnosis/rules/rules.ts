@@ -53,6 +53,7 @@ import {
   unlistedIds,
   wildcardAddresses,
 } from './deductions.ts';
+import { expiredCertificates, presentsExpired } from './expired-certificate.ts';
 import { launchFailed } from './launch-rule.ts';
 import {
   findPause,
@@ -608,6 +609,12 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
         holds: isOutsideProbes,
         isClearedBy: hasSign('authenticated'),
       }),
+      ...inRequest('alert: certificate_expired', {
+        pattern: inNetty,
+        unless: inClientCode,
+        what: messages.rejectedAsExpired,
+        isClearedBy: hasSign('authenticated'),
+      }),
       // An exception without its log header does not show who logged it, but the fix is the same on both sides.
       ...inRequest([...tlsErrors, 'CertificateExpiredException'], {
         pattern: allOf(
@@ -630,6 +637,12 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
         isClearedBy: hasSign('connected'),
       }),
     ],
+    deduce: expiredCertificates,
+    // The deduction gives the reason for these entries, so it ranks first when the two are merged.
+    refine: (finding, reporter) =>
+      finding.scope === 'request' && presentsExpired(reporter)
+        ? { ...finding, variant: { isSymptom: true } }
+        : finding,
     explains: ['clientCannotConnect'],
     what: (names, { expiry: time }) =>
       time === undefined ? messages.tlsHandshake(names) : messages.certificateExpired({ ...names, time }),

@@ -39,7 +39,7 @@ export const runningSettings = cached((server: Participant): ReadonlyMap<string,
     'autopurge.snapRetainCount',
   ].map((name) => `${name}=${factOf(server, name.replace('autopurge.', '')) ?? ''}`);
   const transport = factOf(server, 'quorumTransport');
-  const reported = ['recordedSettings', 'runningSettings', 'runningServers'].flatMap(
+  const reported = ['recordedSettings', 'reportedLimits', 'runningSettings', 'runningServers'].flatMap(
     (name) => collected(server, name)?.split('\t') ?? [],
   );
   return new Map(
@@ -116,25 +116,46 @@ export function treeBytesOf(server: Participant): number {
 
 export const collectedAtMs = (server: Participant): number => Date.parse(collected(server, 'time') ?? '');
 
-/** The certificates in one of its key stores or trust stores. Null stands for one that cannot be parsed. */
+/** Null stands for a certificate that cannot be parsed. */
+function parseCertificate(server: Participant, text: string) {
+  try {
+    const certificate = new X509Certificate(Buffer.from(text, 'base64'));
+    const { subject = '', validTo } = certificate;
+    const expiry = new Date(validTo);
+    const time = `${expiry.toISOString().slice(0, 16).replace('T', ' ')} UTC`;
+    return {
+      certificate,
+      subject: subject.replaceAll('\n', ', '),
+      time,
+      remainingMs: expiry.getTime() - collectedAtMs(server),
+    };
+  } catch {
+    return null;
+  }
+}
+
+/** The certificates in one of its key stores or trust stores. */
 export const certificatesOf = cached((server: Participant, store: `${'quorum' | 'client'}${'' | 'Trust'}`) =>
-  collectedWords(server, `${store}Certificates`).map((text) => {
-    try {
-      const certificate = new X509Certificate(Buffer.from(text, 'base64'));
-      const { subject = '', validTo } = certificate;
-      const expiry = new Date(validTo);
-      const time = `${expiry.toISOString().slice(0, 16).replace('T', ' ')} UTC`;
-      return {
-        certificate,
-        subject: subject.replaceAll('\n', ', '),
-        time,
-        remainingMs: expiry.getTime() - collectedAtMs(server),
-      };
-    } catch {
-      return null;
-    }
-  }),
+  collectedWords(server, `${store}Certificates`).map((text) => parseCertificate(server, text)),
 );
+
+/** Once a key store has changed, only a handshake or an earlier check shows what the process has read from it. */
+const formerChains = { client: 'servedCertificates', quorum: 'recordedQuorumCertificates' };
+
+/** The certificate that expires first in the chain which its process presents. A verifier has its own copy of the root. */
+export function certificateInUse(server: Participant, store: 'client' | 'quorum') {
+  const isAsLoaded =
+    collected(server, `${store}State`) === 'usable' &&
+    collected(server, `${store}Changed`) === undefined &&
+    !isConfigurationEdited(server);
+  const mayHaveReloaded =
+    store === 'quorum' && server.settings.get('sslQuorumReloadCertFiles')?.value.toLowerCase() === 'true';
+  if (!isAsLoaded && mayHaveReloaded) return undefined;
+  return collectedWords(server, isAsLoaded ? `${store}Certificates` : formerChains[store])
+    .flatMap((text) => parseCertificate(server, text) ?? [])
+    .filter(({ certificate }, index) => index === 0 || certificate.subject !== certificate.issuer)
+    .sort((a, b) => a.remainingMs - b.remainingMs)[0];
+}
 
 /** ZooKeeper turns each setting that it does not know itself into the system property `zookeeper.NAME`. */
 export const propertyOf = (server: Participant, name: string): string | undefined =>

@@ -26,7 +26,10 @@ export function participantOf(id: number, evidence: ServerEvidence): Participant
   const entry = { run: {} };
   const settings = Object.entries(valuesOf([...config, ...list])).map(
     ([name, value]) =>
-      [name, { value, text: `${name}=${value}`, server: parseServerSetting(name, value) }] as const,
+      [
+        name,
+        { value, file: 'zoo.cfg', text: `${name}=${value}`, server: parseServerSetting(name, value) },
+      ] as const,
   );
   return {
     id,
@@ -39,6 +42,10 @@ export function participantOf(id: number, evidence: ServerEvidence): Participant
     },
     documents: [
       { kind: 'status', mode: id === 3 ? 'leader' : 'follower', version },
+      {
+        kind: 'configuration',
+        assignments: config.map((line) => ({ name: line.split('=')[0], value: line.split(/=(.*)/)[1] })),
+      },
       ...(evidence.data ? [{ kind: 'data', state: { kind: 'known' }, ...evidence.data }] : []),
     ],
     history: { state: 'serving', recoveries: [] },

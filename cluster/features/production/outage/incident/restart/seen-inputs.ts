@@ -5,8 +5,9 @@
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
-import { parseProperties } from '#base/properties.ts';
+import { parseProperties, readProperties } from '#base/properties.ts';
 import { clusterIdOf } from '../../backups/backup-folders.ts';
+import { changeFact } from '../../diagnosis/next-start/reported-changes.ts';
 import { readEntry, valuesOf } from '../../hosts/collection-files.ts';
 import { fileQuestion } from '../../start-inspection/host-files.ts';
 import type { StartCheck } from '../../start-inspection/inspect-start.ts';
@@ -18,7 +19,13 @@ const seenInputs = z.record(
     process: z.string(),
     fingerprints: z.array(z.string()),
     settings: z.array(z.string()),
+    /** The lines of the configuration for which a later one gives another value. */
+    replacedLines: z.array(z.string()).default([]),
     questions: z.array(z.string()).default([]),
+    /** The time of the first pending edit that a check saw. A later edit of the same file hides it. */
+    firstInputAt: z.string().optional(),
+    /** The chain of the quorum's key store, while it was as the process had read it. */
+    quorumCertificates: z.string().optional(),
   }),
 );
 
@@ -57,7 +64,7 @@ export class SeenInputs {
     );
   }
 
-  /** Records these collections, and adds the recorded settings to each whose configuration was edited since. */
+  /** Records these collections, and adds to each what was recorded of the files that have changed since. */
   update(folder: string, names: readonly string[]): void {
     for (const name of names) this.#updateServer(name, join(folder, name));
     mkdirSync(dirname(this.#file), { recursive: true, mode: 0o700 });
@@ -71,12 +78,49 @@ export class SeenInputs {
     const earlier = this.#seen[name]?.process === process ? this.#seen[name] : undefined;
     const isEdited = values.has('editedConfig');
     const settings = isEdited ? (earlier?.settings ?? []) : settingsIn(collection);
-    if (isEdited) appendFileSync(join(collection, 'result.txt'), `recordedSettings=${settings.join('\t')}\n`);
+    const replacedLines = isEdited ? (earlier?.replacedLines ?? []) : replacedLinesIn(collection);
+    const firstInputAt = hasPendingEdit(values)
+      ? (earlier?.firstInputAt ?? values.get('newestInputAt'))
+      : undefined;
+    const isStoreAsRead = !isEdited && !values.has('quorumChanged');
+    const quorumCertificates = isStoreAsRead ? values.get('quorumCertificates') : earlier?.quorumCertificates;
+    const facts = {
+      firstInputAt,
+      recordedQuorumCertificates: isStoreAsRead ? undefined : quorumCertificates,
+      ...(isEdited && {
+        recordedSettings: settings.join('\t'),
+        recordedReplacedLines: replacedLines.join('\t'),
+      }),
+    };
+    const lines = Object.entries(facts).map(([fact, value]) =>
+      value === undefined ? '' : `${fact}=${value}\n`,
+    );
+    appendFileSync(join(collection, 'result.txt'), lines.join(''));
     const found = values.get('inputFingerprints')?.match(/[\da-f]{32}/g) ?? [];
     const fingerprints = [...new Set([...found, ...(earlier?.fingerprints ?? [])])].slice(0, fingerprintsMax);
     const questions = values.get('fileQuestions')?.split('\t') ?? [];
-    this.#seen[name] = { process, fingerprints, settings, questions };
+    this.#seen[name] = {
+      process,
+      fingerprints,
+      settings,
+      replacedLines,
+      questions,
+      firstInputAt,
+      quorumCertificates,
+    };
   }
+}
+
+const hasPendingEdit = (values: ReadonlyMap<string, string>) =>
+  Number(values.get('newestInputAt')) > Number(values.get('startedAt')) &&
+  [...values].some(([fact, value]) => changeFact.test(fact) && value !== '');
+
+function replacedLinesIn(collection: string): string[] {
+  const text = readEntry(collection, 'conf/zoo.cfg');
+  const settings = parseProperties(text);
+  return readProperties(text)
+    .filter(({ name, value }) => settings.get(name) !== value)
+    .map(({ name, value }) => `${name}=${value}`.replace(/\s/g, ' '));
 }
 
 /**

@@ -7,8 +7,9 @@ import { restartMessages } from '#i18n/messages/restart.en.ts';
 import { securityMessages as messages } from '#i18n/messages/security.en.ts';
 import type { Ensemble, Participant } from '../../servers/ensemble.ts';
 import { serverText } from '../../servers/names.ts';
-import { hostNameOf } from '../../servers/queries.ts';
+import { hostNameOf, statusOf } from '../../servers/queries.ts';
 import {
+  certificateInUse,
   certificatesOf,
   collected,
   collectedAtMs,
@@ -22,7 +23,7 @@ import { asPresenter, asVerifier, type Exchange } from './exchange.ts';
 import { credentialFile, isTrue, type StoreName, servingPeers } from './settings.ts';
 import { connectingStage, nextStage, runningStages, tls } from './stages.ts';
 
-const { unsafe, untested } = obstaclesOfKind('configuration');
+const { unsafe, untested, unavoidable } = obstaclesOfKind('configuration');
 
 const [serverAuth, clientAuth] = ['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2'];
 const anyUsage = '2.5.29.37.0';
@@ -188,8 +189,21 @@ export function quorumCertificateObstacles(server: Participant, ensemble: Ensemb
     .filter((peer) => Math.max(stage, ...runningStages(tls, peer, ensemble)) >= connectingStage)
     .flatMap((peer) => {
       const connection = { server, peer, witnesses: [server, ...peers.filter((it) => it !== peer)] };
-      return [...asPresenter(exchange, connection), ...asVerifier(exchange, connection)];
+      return [
+        ...expiredPeerObstacles(server, peer),
+        ...asPresenter(exchange, connection),
+        ...asVerifier(exchange, connection),
+      ];
     });
+}
+
+/** Open connections outlast a certificate. A follower needs a new one to the leader, and an election new ones to all. */
+function expiredPeerObstacles(server: Participant, peer: Participant): Obstacles {
+  const certificate = certificateInUse(peer, 'quorum');
+  const isNeeded = [server, peer].some((it) => statusOf(it)?.mode === 'leader');
+  return isNeeded && certificate !== undefined && certificate.remainingMs <= 0
+    ? unavoidable(messages.expiredOnPeer({ server: serverText(peer), time: certificate.time }))
+    : [];
 }
 
 /** Finds what would fail for every client. `changeObstacles` reports that a valid store may still not suit them. */
