@@ -39,6 +39,7 @@ export const consoleWording = new Map<
   ['verdict.repeated', verdictMessages.repeatedInConsole],
   ['verdict.orAddBackup', verdictMessages.orAddBackupInConsole],
   ['restart.afterLoss', restartMessages.afterLossInConsole],
+  ['restart.notInForce', restartMessages.notInForceInConsole],
   ['restart.testPort', restartMessages.testPortInConsole],
   ['restart.offerWithout', restartMessages.offerWithoutInConsole],
   ['restart.finishing', restartMessages.finishingInConsole],

@@ -101,6 +101,8 @@ export const runEnding = z.object({
   without: z.array(z.number()).optional(),
   /** A rolling restart has ended at a server that lost something, and can continue if that is accepted. */
   hasLosses: z.boolean().optional(),
+  /** The servers that run with a change that has failed. The next rolling restart must include them. */
+  undoOn: z.array(z.string()).readonly().optional(),
   /** A rolling restart cannot continue before a recovery. */
   needsRecovery: z.boolean().optional(),
 });

@@ -17,6 +17,8 @@ it.each<[Partial<RecoveryEnd>, HostsOptions, string | undefined]>([
     `To carry out this plan, run: --without ${list('2,3')}`,
   ],
   [{ outcome: 'blocked' }, { dryRun: true, yes: true }, 'Then run: --yes --dry-run'],
+  [{ undoOn: ['zk-1', 'zk-2'] }, { only: ['zk-2'] }, `Then run: --only ${list('zk-2,zk-1')}`],
+  [{ undoOn: ['zk-1'] }, {}, 'Then run:'],
   [{ outcome: 'declined' }, {}, 'To continue, run: --yes'],
   [{ outcome: 'blocked', next: { sudo: true } }, { verify: ['a', 'b'] }, 'Then run: --sudo --verify a b'],
   [

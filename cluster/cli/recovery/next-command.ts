@@ -56,7 +56,7 @@ export function nextStep(
   if (next?.restart !== undefined) {
     const restart = { name: 'restart', hasTerminal } as const;
     const step = nextStep({ outcome, texts: [] }, sources, { ...kept, only: next.restart }, restart);
-    return step && { ...step, heading: 'To restart it, run:' };
+    return step && { ...step, heading: `To restart ${next.restart.length > 1 ? 'them' : 'it'}, run:` };
   }
   const confirmed = new Set(
     [options.confirm?.split(',') ?? [], next?.avoidsLoss ? [] : (confirm ?? [])].flat(),
@@ -75,7 +75,7 @@ export function nextStep(
     connection: options.connection,
     'allow-writes': options.allowWrites,
     verify: options.verify,
-    only: options.only?.join(','),
+    only: options.only && [...new Set([...options.only, ...(ending.undoOn ?? [])])].join(','),
     without: (ending.without ?? next?.without ?? options.without)?.join(','),
     survivor: next?.survivor ?? options.survivor,
     confirm: [...confirmed].join(','),

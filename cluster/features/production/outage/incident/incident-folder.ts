@@ -38,8 +38,10 @@ export const processFacts = z
     /** Another server can reach its client port. */
     isReachable: z.boolean(),
     access: clientAccess,
-    /** The names of the settings that the restart should change. */
+    /** The keys of the lines that the pending edit can include. */
     editedSettings: z.array(z.string()),
+    /** The check could not see what the edit has removed. */
+    mayHideRemoval: z.boolean(),
   })
   .partial();
 const baseline = z.object({
@@ -94,16 +96,23 @@ const incidentState = baseline.extend({
       /** The choice of servers to which `done` belongs. It is absent for all servers. */
       selection: z.string().optional(),
       /** The server whose new process has ended the restart, and the keys of what it has lost. */
-      loss: z.object({ name: z.string(), keys: texts, lockedOut: z.array(z.string()).optional() }).optional(),
-      /** The keys of the client ports for whose sake the last run has left a server running. */
+      loss: z
+        .object({
+          name: z.string(),
+          keys: texts,
+          lockedOut: z.array(z.string()).optional(),
+          process: z.string().optional(),
+        })
+        .optional(),
+      /** The keys of the untested ports or the ineffective edits at which the last run has ended. */
       untested: z.array(z.string()).optional(),
       /** The doubts and changes that a person has confirmed. A run that continues with fewer keeps this id. */
       confirmed: z.object({ id: z.string(), subjects: texts }).optional(),
-      /** The servers that had a change of unknown effect when a run was approved. */
-      inDoubt: z.array(z.string()).optional(),
+      /** The servers that the operator has stopped or started, because Muster could not. */
+      byHand: z.array(z.string()).optional(),
       acceptedLosses: z.array(z.string()).optional(),
       clients: formerClients.optional(),
-      /** The pending changes that each stopped server had, for a later run. */
+      /** The changes that each restarted server runs with, for their undo. */
       applied: z.record(z.string(), texts).optional(),
       /**
        * The process before and after the restart, and the expected one, by the name of each server that was stopped.

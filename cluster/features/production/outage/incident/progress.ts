@@ -99,7 +99,7 @@ export class Progress {
     this.#changePhase(phase, { output: phase.output.with(-1, { ...step, output }) });
   }
 
-  end({ outcome, texts, report, without, hasLosses }: RunEnding): void {
+  end({ outcome, texts, report, without, hasLosses, undoOn }: RunEnding): void {
     const phase = this.#runningPhase;
     if (phase !== undefined) this.setPhase(phase.name, outcome === 'verified' ? 'done' : 'failed');
     this.update(
@@ -110,6 +110,7 @@ export class Progress {
           ...(report && { report }),
           ...(without && { without }),
           ...(hasLosses && { hasLosses }),
+          ...(undoOn && { undoOn }),
         },
         question: null,
         activity: null,

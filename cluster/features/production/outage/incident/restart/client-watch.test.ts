@@ -34,8 +34,8 @@ async function watch({ before, after, address = '10.0.0.9', logged }: Scene) {
   clients.ignoreLogged(['zk-1'], logged?.before ?? []);
   current = after;
   const observed = { serving: members, restarted, rejections: logged?.after ?? [] };
-  const { losses, tested } = await clients.judge(former, observed);
-  return losses.length > 0 ? `stop at ${losses[0]?.member.id}` : tested.length > 0 ? 'tested' : 'untested';
+  const { losses, stayed } = await clients.judge(former, observed);
+  return losses.length > 0 ? `stop at ${losses[0]?.member.id}` : stayed.length > 0 ? 'tested' : 'untested';
 }
 
 const rejection = (atMs: number, isRecent = true, server = 'zk-1'): LoggedRejection => ({
@@ -43,11 +43,17 @@ const rejection = (atMs: number, isRecent = true, server = 'zk-1'): LoggedReject
   cause: 'authenticationFailed',
   atMs,
   isRecent,
+  isOfProcess: true,
   message: 'Client failed to SASL authenticate',
 });
 const moved = { before: '1lasting', after: '2lasting' };
 
 it.each<[string, Scene, string]>([
+  [
+    'was rejected by the old process just before its stop',
+    { ...moved, logged: { before: [], after: [{ ...rejection(5), isOfProcess: false }] } },
+    'untested',
+  ],
   ['has come back', { before: '1lasting', after: '1lasting' }, 'tested'],
   ['has moved to another server', moved, 'untested'],
   ['has ended', { before: '1lasting', after: '1closed' }, 'untested'],

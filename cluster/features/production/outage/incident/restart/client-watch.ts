@@ -35,11 +35,20 @@ export type FormerClients = z.infer<typeof formerClients>;
 export interface ClientLoss {
   readonly member: Member;
   readonly key: string;
+  /** The port of the clients. A rejected login does not show it. */
+  readonly kind?: PortKind;
   readonly text: ReturnType<typeof messages.clientsCannotStay>;
+}
+
+export interface ClientFindings {
+  readonly losses: readonly ClientLoss[];
+  /** The connections that have lasted on a server with the change. */
+  readonly stayed: readonly { readonly member: Member; readonly kind: PortKind }[];
 }
 
 export interface Observed {
   readonly serving: readonly Member[];
+  /** The servers that run with the change, whoever has restarted them. */
   readonly restarted: readonly Member[];
   readonly rejections: readonly LoggedRejection[];
 }
@@ -111,11 +120,8 @@ export class ClientWatch {
       if (names.includes(server)) this.#loggedBefore.set(`${server} ${cause}`, atMs);
   }
 
-  async judge(
-    former: FormerClients,
-    observed: Observed,
-  ): Promise<{ losses: readonly ClientLoss[]; tested: readonly PortKind[] }> {
-    if (former.hosts.length === 0) return { losses: [], tested: former.tested };
+  async judge(former: FormerClients, observed: Observed): Promise<ClientFindings> {
+    if (former.hosts.length === 0) return { losses: [], stayed: [] };
     const { lasting, brief, missing } = await this.#observe(former, observed);
     const attempts = byHost(brief);
     const losses = observed.restarted.flatMap((member) => {
@@ -125,12 +131,11 @@ export class ClientWatch {
       if (host === undefined) return [];
       const port = clientPorts(member.site).get(host.kind) ?? '';
       const text = messages.clientsCannotStay({ address: host.address, port, server: member.site.name });
-      return { member, key: clientLossKey, text };
+      return { member, key: clientLossKey, kind: host.kind, text };
     });
-    const stayed = lasting.flatMap(({ member, kind }) => (observed.restarted.includes(member) ? kind : []));
     return {
-      losses: [...losses, ...this.#newRejections(former, observed)],
-      tested: [...new Set([...former.tested, ...stayed])],
+      losses: [...losses, ...this.newRejections(former, observed)],
+      stayed: lasting.filter(({ member }) => observed.restarted.includes(member)),
     };
   }
 
@@ -154,17 +159,27 @@ export class ClientWatch {
   }
 
   /** A client that another server has since accepted may have left no trace but this one. */
-  #newRejections(former: FormerClients, { restarted, rejections }: Observed): readonly ClientLoss[] {
-    return rejections.flatMap(({ server, cause, atMs, message }) => {
+  newRejections(
+    former: FormerClients,
+    { restarted, rejections }: Omit<Observed, 'serving'>,
+  ): readonly ClientLoss[] {
+    return rejections.flatMap(({ server, cause, atMs, message, isOfProcess }) => {
       const member = restarted.find(({ site }) => site.name === server);
-      const isNew = atMs > (this.#loggedBefore.get(`${server} ${cause}`) ?? Number.POSITIVE_INFINITY);
+      const isNew =
+        isOfProcess && atMs > (this.#loggedBefore.get(`${server} ${cause}`) ?? Number.POSITIVE_INFINITY);
       // A failed handshake on a port that had no clients is not theirs.
       const hadClients =
         cause !== 'tlsHandshake' ||
         member?.site.client.mayUseTls ||
         former.hosts.some(({ kind }) => kind === 'secure');
       if (member === undefined || !isNew || !hadClients || former.rejections.includes(cause)) return [];
-      return { member, key: clientLossKey, text: messages.clientsRejected({ server, message }) };
+      const text = messages.clientsRejected({ server, message });
+      return {
+        member,
+        key: clientLossKey,
+        text,
+        ...(cause === 'tlsHandshake' && { kind: 'secure' as const }),
+      };
     });
   }
 }

@@ -8,8 +8,12 @@ import { startMessages } from '#i18n/messages/start.en.ts';
 import { parseSize } from '../../diagnosis/input/documents.ts';
 import { givenUpListeners, lastingListeners } from '../../diagnosis/next-start/addresses.ts';
 import { flagsIn } from '../../diagnosis/next-start/command.ts';
-import { type IneffectiveLine, ineffectiveLines } from '../../diagnosis/next-start/ineffective-edits.ts';
-import { differingSettings } from '../../diagnosis/next-start/pending-changes.ts';
+import {
+  editedLines,
+  type IneffectiveLine,
+  ineffectiveLines,
+} from '../../diagnosis/next-start/ineffective-edits.ts';
+import { valueInUse } from '../../diagnosis/next-start/untried-settings.ts';
 import type { Participant } from '../../diagnosis/servers/ensemble.ts';
 import { covers, listenerText } from '../../diagnosis/servers/listeners.ts';
 import { versionOf } from '../../diagnosis/servers/queries.ts';
@@ -19,7 +23,7 @@ import {
   isConfigurationEdited,
   isNextStartKnown,
 } from '../../diagnosis/servers/running-state.ts';
-import { flagName, lostSecurityFlags } from '../../repair-plan/start-check.ts';
+import { flagName, isSecurityFlag, lostSecurityFlags } from '../../repair-plan/start-check.ts';
 import type { processFacts } from '../incident-folder.ts';
 
 export type ProcessFacts = z.infer<typeof processFacts>;
@@ -31,6 +35,17 @@ export interface ServerProcesses {
   /** The running process with the pending changes. Its release and Java are absent unless they are known. */
   readonly next: ProcessFacts;
   readonly ineffective?: readonly IneffectiveLine[];
+  readonly inputs?: {
+    readonly startedAtSeconds: number;
+    /** When a file of its start last changed. */
+    readonly changedAtSeconds: number;
+    /** The earliest such time that a check has seen while this process had a pending change. */
+    readonly firstChangedAtSeconds: number;
+    /** The settings that its peers can share. */
+    readonly settings: string;
+    /** Its stores were replaced in place, and it reads them at its first TLS connection, which may be yet to come. */
+    readonly mayLoadNewStores: boolean;
+  };
 }
 
 export interface Loss {
@@ -61,10 +76,38 @@ export function processesOf(server: Participant): ServerProcesses {
     listeners: running.listeners.filter((it) => !givenUpListeners(server).some((other) => covers(other, it))),
     flags: isNextStartKnown(server) ? [...flagsIn(server, 'nextFlags')] : running.flags,
   };
-  const editedSettings = isConfigurationEdited(server)
-    ? differingSettings(server).map(({ name }) => name)
-    : [];
-  return { identity, running, next: { ...next, editedSettings }, ineffective: ineffectiveLines(server) };
+  const inputs = {
+    startedAtSeconds: Number(read('startedAt')),
+    changedAtSeconds: Number(read('newestInputAt')),
+    firstChangedAtSeconds: Number(read('firstInputAt') ?? read('newestInputAt')),
+    settings: sharedSettings(server),
+    mayLoadNewStores: read('hadNoTlsClient') !== undefined && keepsStoreLocations(server),
+  };
+  return {
+    identity,
+    running,
+    next: { ...next, editedSettings: [...editedLines(server)] },
+    ineffective: ineffectiveLines(server),
+    inputs,
+  };
+}
+
+const keepsStoreLocations = (server: Participant) =>
+  !isConfigurationEdited(server) ||
+  ['ssl.keyStore.location', 'ssl.trustStore.location'].every(
+    (name) => valueInUse(server, name) === server.settings.get(name)?.value,
+  );
+
+/** These can differ between the servers of one ensemble. */
+const ownSetting = /^(?:server\.|data|dynamicConfigFile|peerType)|(?:Port|Address|Host|keyStore\.location)$/;
+
+function sharedSettings(server: Participant): string {
+  const lines = [...server.settings].flatMap(([name, { value }]) =>
+    ownSetting.test(name) ? [] : `${name}=${value}`,
+  );
+  const flags = flagsIn(server, 'nextFlags').filter(isSecurityFlag);
+  const credentials = ['clientTrustCertificates', 'jaasClients'].map((name) => collected(server, name));
+  return JSON.stringify([lines.sort(), flags.toSorted(), credentials]);
 }
 
 /** After a failed attempt, the server must still get back what it had before that attempt and was to keep. */

@@ -12,6 +12,8 @@ export interface LoggedRejection {
   readonly message: string;
   /** The log has not gone on for long since. */
   readonly isRecent: boolean;
+  /** The process that runs now has logged it. */
+  readonly isOfProcess: boolean;
 }
 
 const recentMsMax = 600_000;
@@ -22,12 +24,14 @@ export function loggedRejections(ensemble: Ensemble): readonly LoggedRejection[]
     const entry = entries.at(-1);
     const isRejection = cause === 'tlsHandshake' || cause === 'authenticationFailed';
     if (!isRejection || scope !== 'request' || server === undefined || entry?.at == null) return [];
+    const lastEntry = server.streams.find(({ file }) => file === entry.file)?.entries.at(-1);
     return {
       server: collected(server, 'name') ?? server.name,
       cause,
       atMs: entry.at,
       message: messageOf(entry),
       isRecent: (server.lastAt ?? entry.at) - entry.at <= recentMsMax,
+      isOfProcess: entry.run === (lastEntry ?? entry).run,
     };
   });
 }

@@ -1,8 +1,9 @@
 /** Describes where a rolling restart has ended: the state of the service, each server's result and what was tested. */
 
 import type { RestartSelection, RunEnding } from '#api/outage/incidents.ts';
+import type { RestartCheck } from '#api/outage/restart-check.ts';
 import type { ServiceReport } from '#api/outage/service-report.ts';
-import { concatText, type DisplayText, uniqueTexts } from '#i18n/message.ts';
+import { concatText, type DisplayText, joinText, uniqueTexts } from '#i18n/message.ts';
 import { restartMessages as messages } from '#i18n/messages/restart.en.ts';
 import { serviceMessages } from '#i18n/messages/service.en.ts';
 import { namesAmong } from '../../repair-plan/names.ts';
@@ -13,7 +14,12 @@ import { clientPorts } from '../../runner/client-sockets.ts';
 import { lastKnownState, roleOf, serviceState, unreachedReport, withLockedOut } from '../service-state.ts';
 import { versionsText } from './compare-processes.ts';
 import type { CheckedEnsemble, RestartEnvironment } from './restart-environment.ts';
-import type { RestartState } from './restart-progress.ts';
+import {
+  type AppliedChange,
+  ineffectiveKey,
+  type RestartProgress,
+  type RestartState,
+} from './restart-progress.ts';
 
 export interface RestartEnd extends RunEnding {
   readonly confirm?: string;
@@ -23,6 +29,7 @@ export interface RestartEnd extends RunEnding {
 
 /** The result of the last check, and whether a step has run since. */
 export interface LastSituation {
+  readonly check: RestartCheck;
   readonly context: PlanContext;
   isOutdated: boolean;
 }
@@ -43,9 +50,13 @@ export const end = (outcome: RunEnding['outcome'], ...texts: readonly DisplayTex
 export const namesOf = (members: readonly Member[]) => members.map(({ site }) => site.name).join(', ');
 
 /** An earlier run of the same restart counts too. */
-function restartReport({ done, current, loss }: RestartState, ended: Ended): ServiceReport {
+function restartReport(
+  { done, current, loss, versions, byHand = [] }: RestartState,
+  ended: Ended,
+): ServiceReport {
   const { outcome, situation, members, isAssumed } = ended;
-  const begun = [current?.name, loss?.name].filter((name) => name !== undefined);
+  // A server can reject clients because of a restart that was not Muster's.
+  const begun = [current?.name, loss && versions?.[loss.name] && loss.name];
   const touched = members.filter(({ site }) => [...done, ...begun].includes(site.name));
   const lockedOut = members.filter(
     ({ site }) => outcome !== 'verified' && loss?.lockedOut?.includes(site.name),
@@ -62,17 +73,18 @@ function restartReport({ done, current, loss }: RestartState, ended: Ended): Ser
   };
   const changed =
     current?.hasReturned === false ? serviceMessages.stoppedServers : serviceMessages.restartedServers;
+  const changes = [changed, serviceMessages.changedByHand].flatMap((describe) => {
+    const own = touched.filter(({ site }) => byHand.includes(site.name) === (describe !== changed));
+    return own.length === 0 ? [] : describe({ servers: namesAmong(own, members.length) });
+  });
   const isComplete = done.length === members.length;
   const report = {
     state: (isAssumed ? lastKnownState : serviceState)(members, situation),
-    changes:
-      touched.length === 0
-        ? serviceMessages.unchanged
-        : changed({ servers: namesAmong(touched, members.length) }),
+    changes: changes.length === 0 ? serviceMessages.unchanged : joinText(changes, ' '),
     servers: members.map((member) => ({
       name: member.site.name,
       role: roleOf(member, situation),
-      ...(touched.length > 0 && !isComplete && { result: resultOf(member.site.name) }),
+      ...(touched.length + lockedOut.length > 0 && !isComplete && { result: resultOf(member.site.name) }),
     })),
   };
   return withLockedOut(report, lockedOut);
@@ -93,53 +105,62 @@ function versionTexts({ done, loss, versions = {} }: RestartState): readonly Dis
   });
 }
 
-/** A change that has failed on one server must also be undone on those that were restarted with it before. */
-function changesToUndo(state: RestartState, applied: Run['applied']) {
-  const changesOf = (name: string) => applied.get(name) ?? state.applied?.[name] ?? [];
-  const failed = (state.current ?? state.loss)?.name;
-  const changes = failed === undefined ? [] : changesOf(failed);
-  const hasSame = (name: string) => changesOf(name).some((it) => changes.map(String).includes(String(it)));
-  return { servers: [...new Set([...state.done, failed ?? ''])].filter(hasSame).sort(), changes };
+/** A change that has failed on one server must also be undone on all others that run with it. */
+function changeToUndo(progress: RestartProgress, outcome: RunEnding['outcome']): AppliedChange {
+  const { current, loss } = progress.state;
+  return progress.changeOf(outcome === 'failed' ? (current ?? loss)?.name : undefined);
 }
 
-/** The edits that the restarted processes still lack. Servers with the same one share its sentence. */
-function ineffectiveTexts(
-  { done, applied, versions }: RestartState,
-  { check, processes }: CheckedEnsemble,
-): readonly DisplayText[] {
-  const found = done
-    .filter((name) => applied?.[name]?.length)
-    .flatMap((name) => {
-      const edited = versions?.[name]?.expected.editedSettings ?? [];
-      const lines = (processes.get(name)?.ineffective ?? []).filter(
-        ({ setting, replaced }) =>
-          (setting === undefined || edited.includes(setting)) &&
-          (replaced === undefined || !edited.includes(replaced)),
-      );
-      const pending = check.servers.find((it) => it.name === name)?.pendingChanges ?? [];
-      return [...lines.map(({ text }) => text), ...pending].map((text) => ({ name, text }));
-    });
+/** The edits that the restarted processes still lack, each with the servers that have it. */
+function ineffectiveEdits({ done, versions }: RestartState, { check, processes }: CheckedEnsemble) {
+  const found = done.flatMap((name) => {
+    const edited = versions?.[name]?.expected.editedSettings ?? [];
+    const lines = processes.get(name)?.ineffective?.filter(({ key }) => edited.includes(key)) ?? [];
+    const pending = check.servers.find((it) => it.name === name)?.pendingChanges ?? [];
+    return [...lines.map(({ text }) => text), ...pending].map((text) => ({ name, text }));
+  });
   return uniqueTexts(found.map(({ text }) => text)).map((reason) => {
     const names = found.filter(({ text }) => String(text) === String(reason)).map(({ name }) => name);
-    return messages.withoutEffect({ servers: names.join(', '), reason });
+    return {
+      key: ineffectiveKey(reason),
+      text: messages.withoutEffect({ servers: names.join(', '), reason }),
+    };
   });
 }
 
-/** What has been restarted, and after a failure the change to undo. `applied` has the changes of this run, with their keys. */
+/** The servers other than these whose next start would apply a change. */
+const stillPending = (check: RestartCheck | undefined, names: readonly string[]) =>
+  check?.servers.filter(({ name, pendingChanges }) => pendingChanges.length > 0 && !names.includes(name)) ??
+  [];
+
+/** A crash would apply the failed change to a server that still waits for it. */
+function undoTexts(
+  { servers, changes }: AppliedChange,
+  check: RestartCheck | undefined,
+): readonly DisplayText[] {
+  if (changes.length === 0) return [];
+  const waiting = stillPending(check, servers).flatMap(({ name, pendingChanges }) =>
+    pendingChanges.some((it) => changes.map(String).includes(String(it))) ? name : [],
+  );
+  return [
+    messages.takeBack({ servers: servers.join(', ') }),
+    ...changes,
+    ...(waiting.length > 0 ? [messages.takeBackPending({ servers: waiting.join(', ') })] : []),
+  ];
+}
+
+/** What has been restarted, and after a failure the change to undo. */
 function progressTexts(
   state: RestartState,
   outcome: RunEnding['outcome'],
-  applied: ReadonlyMap<string, readonly DisplayText[]>,
+  undo: readonly DisplayText[],
 ): readonly DisplayText[] {
   const { done, current, loss } = state;
   if (outcome === 'planned') return [];
   if (outcome === 'verified') return versionTexts(state);
-  const server = (current ?? loss)?.name;
-  if (done.length === 0 && server === undefined) return [messages.noneStopped];
-  const { servers, changes } =
-    outcome === 'failed' ? changesToUndo(state, applied) : { servers: [], changes: [] };
+  if (done.length === 0 && (current ?? loss) === undefined) return [messages.noneStopped];
   return [
-    ...(changes.length === 0 ? [] : [messages.takeBack({ servers: servers.join(', ') }), ...changes]),
+    ...undo,
     ...(done.length === 0 ? [] : [messages.alreadyDone({ servers: done.join(', ') })]),
     ...versionTexts(state),
   ];
@@ -166,46 +187,57 @@ function unreadPortTexts(
   });
 }
 
-/** The ending of a run that has no server left to restart. */
+/** The ending of a run that has no server left to restart. It succeeds only if the changes are in force. */
 export function conclusion(
-  state: RestartState,
+  progress: RestartProgress,
   selection: RestartSelection,
   checked: CheckedEnsemble,
 ): RestartEnd {
+  const { state } = progress;
   const { done } = state;
   const { members } = checked.context;
   const absent = members.filter((member) => !isServing(member));
-  const absence = absent.length === 0 ? [] : [messages.leftOut({ servers: namesOf(absent) })];
+  const pending = stillPending(checked.check, done).map(({ name }) => name);
+  const omissions = [
+    ...(absent.length === 0 ? [] : [messages.leftOut({ servers: namesOf(absent) })]),
+    ...(pending.length === 0 ? [] : [messages.stillPending({ servers: pending.join(', ') })]),
+  ];
   if (done.length === 0)
     return selection.onlyPending
-      ? end('verified', ...absence, messages.nothingPending)
+      ? end('verified', ...omissions, messages.nothingPending)
       : { ...end('blocked', messages.noneSelected), next: null };
+  const edits = ineffectiveEdits(state, checked);
+  const ineffective = edits.map(({ text }) => text);
+  if (!edits.every(({ key }) => progress.isAccepted(key))) {
+    progress.save({ untested: edits.map(({ key }) => key) });
+    return { ...end('failed', ...ineffective, messages.notInForce, ...omissions), hasLosses: true };
+  }
   return end(
     'verified',
-    ...absence,
+    ...omissions,
     messages.restarted({ servers: done.join(', ') }),
     messages.done,
-    ...ineffectiveTexts(state, checked),
+    ...ineffective,
     ...unreadPortTexts(state, members),
   );
 }
 
 interface Run {
-  readonly state: RestartState;
+  readonly progress: RestartProgress;
   readonly last: LastSituation | undefined;
-  /** The pending changes of the servers that this run has stopped. */
-  readonly applied: ReadonlyMap<string, readonly DisplayText[]>;
 }
 
 /** Adds the progress and the state of the service. It asks the servers again if a step has run since the last check. */
 export async function withServiceState(
   ending: RestartEnd,
-  { state, last, applied }: Run,
+  { progress, last }: Run,
   { incident, signal, refresh }: RestartEnvironment,
 ): Promise<RestartEnd> {
   const { outcome } = ending;
+  const { state } = progress;
   const { current, done } = state;
-  const texts = [...ending.texts, ...progressTexts(state, outcome, applied)];
+  const undo = changeToUndo(progress, outcome);
+  const texts = [...ending.texts, ...progressTexts(state, outcome, undoTexts(undo, last?.check))];
   if (last === undefined) {
     const unchanged = done.length > 0 || current ? serviceMessages.unchangedInRun : serviceMessages.unchanged;
     return { ...ending, texts, report: unreachedReport(incident.state.sources, unchanged) };
@@ -222,7 +254,7 @@ export async function withServiceState(
   const absent = members.find(({ site }) => site.name === current?.name && !current.hasReturned);
   const mayBeStopped = absent?.state === 'stopped' || absent?.state === 'unknown';
   // The same command cannot succeed without a quorum, or with a server that is down for no reason that an undo removes.
-  const hasUndo = outcome === 'failed' && changesToUndo(state, applied).changes.length > 0;
+  const hasUndo = undo.changes.length > 0;
   const isFailedServerDown = members.some((it) => it.site.name === current?.name && isDown(it));
   const needsRecovery =
     (outcome === 'failed' || outcome === 'blocked') &&
@@ -230,6 +262,7 @@ export async function withServiceState(
   return {
     ...ending,
     ...(needsRecovery && { needsRecovery }),
+    ...(hasUndo && { undoOn: undo.servers }),
     texts: [...texts, ...(mayBeStopped ? [messages.mayBeStopped({ server: absent.site.name })] : [])],
     report: restartReport(state, { outcome, situation, members, isAssumed }),
   };

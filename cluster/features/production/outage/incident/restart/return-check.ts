@@ -2,8 +2,9 @@
 
 import type { Outcome } from '#api/errors.ts';
 import { ok } from '#base/result.ts';
-import type { DisplayText } from '#i18n/message.ts';
 import { restartMessages as messages } from '#i18n/messages/restart.en.ts';
+import { anySetting } from '../../diagnosis/next-start/obstacle.ts';
+import { shortId } from '../../repair-plan/losses.ts';
 import { memberNames } from '../../repair-plan/names.ts';
 import type { PlanContext } from '../../repair-plan/plan.ts';
 import { isServing } from '../../repair-plan/predicates.ts';
@@ -15,9 +16,18 @@ import {
   isProbeFailure,
 } from '../../runner/client-access.ts';
 import { clientPorts } from '../../runner/client-sockets.ts';
-import { ClientWatch, type FormerClients } from './client-watch.ts';
+import { doubtsOf, hasUnknownChange, serversWithChangeOf, verdictOf } from './change-spread.ts';
+import {
+  type ClientFindings,
+  type ClientLoss,
+  ClientWatch,
+  clientLossKey,
+  type FormerClients,
+} from './client-watch.ts';
 import { furtherFlagsText, type Loss, lossesOf } from './compare-processes.ts';
-import { findUntestedPorts, type UntestedPort } from './last-server.ts';
+import { findUntestedPorts, type NextStop, type UntestedPort } from './last-server.ts';
+import type { LoggedRejection } from './logged-rejections.ts';
+import { accessLostOn, findSoleAccess } from './peer-access.ts';
 import { end, type RestartEnd } from './restart-ending.ts';
 import type { CheckedEnsemble, RestartEnvironment } from './restart-environment.ts';
 import type { RestartProgress } from './restart-progress.ts';
@@ -28,6 +38,14 @@ interface Baseline {
   readonly clients: FormerClients | undefined;
   readonly isReachable: boolean | undefined;
   readonly access: ClientAccess;
+}
+
+const nameOf = ({ site }: Member) => site.name;
+
+/** What the servers that already run with an unknown change of this one have logged since they started with it. */
+function rejectionsWithChange(member: Member, checked: CheckedEnsemble): readonly LoggedRejection[] {
+  const names = doubtsOf(member, checked).length > 0 ? serversWithChangeOf(member, checked).map(nameOf) : [];
+  return checked.rejections.filter((it) => names.includes(it.server) && it.isRecent && it.isOfProcess);
 }
 
 export class ReturnCheck {
@@ -41,54 +59,102 @@ export class ReturnCheck {
     this.#clients = new ClientWatch(environment.sampleSockets);
   }
 
-  async observe(member: Member, { context, rejections }: CheckedEnsemble): Outcome<Baseline> {
+  async observe(member: Member, checked: CheckedEnsemble): Outcome<Baseline> {
+    const { context, rejections } = checked;
     const access = await this.#environment.probeAccess(member);
     if (!access.ok) return access;
     // Clients come and go by themselves, so they are observed only if Muster's own probes leave a doubt.
-    const isInDoubt =
-      (this.#progress.state.inDoubt ?? []).length > 0 ||
+    const isUncertain =
+      checked.check.servers.some(hasUnknownChange) ||
       [...clientPorts(member.site).values()].some((port) => !acceptsRequests(access.value, port));
+    const former = rejections.filter((it) => !rejectionsWithChange(member, checked).includes(it));
     const clients =
       this.#progress.state.clients ??
-      (isInDoubt
-        ? await this.#clients.findClients(context.members.filter(isServing), rejections)
-        : undefined);
+      (isUncertain ? await this.#clients.findClients(context.members.filter(isServing), former) : undefined);
     const isReachable = await this.#isReachable(member, context);
     return ok({ clients, isReachable, access: access.value });
   }
 
-  /** Returns the ending if the stop of this server could leave clients without any. */
-  async guardLastServer(member: Member, checked: CheckedEnsemble): Promise<RestartEnd | null> {
-    const keyOf = ({ kind }: UntestedPort) => `untested ${kind}`;
-    const found = await findUntestedPorts(member, checked, this.#progress.state, this.#environment);
-    const ports = found.filter((it) => !this.#progress.state.acceptedLosses?.includes(keyOf(it)));
+  /** Returns the ending if this stop must not happen. */
+  async guard(stop: NextStop, checked: CheckedEnsemble, baseline: Baseline): Promise<RestartEnd | null> {
+    return (
+      this.#guardAgainstRejections(stop.member, checked, baseline) ??
+      (await this.#guardSoleAccess(stop.member, checked, baseline)) ??
+      this.#guardLastServer(stop, checked)
+    );
+  }
+
+  /** A server that already runs with the change of this one must not reject clients. */
+  #guardAgainstRejections(
+    member: Member,
+    checked: CheckedEnsemble,
+    { clients }: Baseline,
+  ): RestartEnd | null {
+    if (clients === undefined || this.#progress.isAccepted(clientLossKey)) return null;
+    const [restarted, rejections] = [
+      serversWithChangeOf(member, checked),
+      rejectionsWithChange(member, checked),
+    ];
+    this.#clients.ignoreLogged(restarted.map(nameOf), []);
+    const losses = this.#clients.newRejections(clients, { restarted, rejections });
+    const [first] = losses;
+    if (first === undefined) return null;
+    const changes = verdictOf(member, checked)?.pendingChanges ?? [];
+    this.#progress.saveApplied(nameOf(first.member), changes, restarted.map(nameOf));
+    return this.#endWithClientLoss(first, { losses, stayed: [] }, checked);
+  }
+
+  /** The last server that passes a probe must not get a change. */
+  async #guardSoleAccess(member: Member, checked: CheckedEnsemble, baseline: Baseline) {
+    const found = await findSoleAccess({ member, ...baseline }, checked, this.#environment);
+    const losses = found.filter(({ key }) => !this.#progress.isAccepted(key));
+    const [name, ...others] = new Set(losses.map(({ server }) => server));
+    if (name === undefined) return null;
+    this.#progress.saveApplied(name, verdictOf(member, checked)?.pendingChanges ?? [], others);
+    const process = checked.processes.get(name)?.identity;
+    return this.#endWithLoss({ name, process }, losses, [name, ...others]);
+  }
+
+  /** The stop must not leave the clients of an untested port without any server. */
+  async #guardLastServer(stop: NextStop, checked: CheckedEnsemble): Promise<RestartEnd | null> {
+    const server = nameOf(stop.member);
+    // A person decides on one stop of one process, with the changes that were shown.
+    const { obstacles = [], pendingChanges = [] } = verdictOf(stop.member, checked) ?? {};
+    const shown = [...obstacles.map(({ what }) => what), ...pendingChanges].map(String);
+    const id = shortId(server, checked.processes.get(server)?.identity ?? '', ...shown);
+    const keyOf = ({ kind }: UntestedPort) => `untested ${kind} ${id}`;
+    const found = await findUntestedPorts(stop, checked, this.#environment);
+    const ports = found.filter((it) => !this.#progress.isAccepted(keyOf(it)));
     if (ports.length === 0) return null;
     this.#progress.save({ untested: ports.map(keyOf) });
-    const server = member.site.name;
     const texts = ports.map(({ port, others }) =>
       messages.lastServer({ server, port, others: memberNames(others) }),
     );
-    return { ...end('blocked', ...texts, messages.testPort), hasLosses: true };
+    const changed = serversWithChangeOf(stop.member, checked);
+    const undo =
+      changed.length > 0 ? [messages.ifUntestedFails({ servers: memberNames(changed), server })] : [];
+    return { ...end('blocked', ...texts, messages.testPort, ...undo), hasLosses: true };
   }
 
   /** Saves what the new process must offer. Call it just before the stop. */
-  expect(
-    { site: { name } }: Member,
-    { processes, rejections }: CheckedEnsemble,
-    { clients, isReachable, access }: Baseline,
-    changes: readonly DisplayText[],
-  ): void {
-    const { loss, done, applied } = this.#progress.state;
-    const { identity = '', running = {}, next = {} } = processes.get(name) ?? {};
-    if (loss?.name === name) this.#progress.expectAgain(name, next);
-    else this.#progress.saveVersions(name, { before: running, expected: { ...next, isReachable, access } });
+  expect(member: Member, checked: CheckedEnsemble, { clients, isReachable, access }: Baseline): void {
+    const name = nameOf(member);
+    const { loss, done, versions } = this.#progress.state;
+    const { identity = '', running = {}, next = {} } = checked.processes.get(name) ?? {};
+    if (loss?.name === name && versions?.[name]) this.#progress.expectAgain(name, next);
+    else {
+      const mayHideRemoval = doubtsOf(member, checked).some(({ settings }) => settings?.includes(anySetting));
+      const expected = { ...next, isReachable, access, mayHideRemoval };
+      this.#progress.saveVersions(name, { before: running, expected });
+    }
+    const others = serversWithChangeOf(member, checked).map(nameOf);
     // After a loss, the old process goes on rejecting clients until its stop.
-    this.#clients.ignoreLogged([...done, ...(loss?.name === name ? [] : [name])], rejections);
-    this.#progress.save({
-      current: { name, process: identity, hasReturned: false },
-      clients,
-      applied: { ...applied, [name]: changes.map(String) },
-    });
+    this.#clients.ignoreLogged(
+      [...done, ...others, ...(loss?.name === name ? [] : [name])],
+      checked.rejections,
+    );
+    this.#progress.saveApplied(name, verdictOf(member, checked)?.pendingChanges ?? [], others);
+    this.#progress.save({ current: { name, process: identity, hasReturned: false }, clients });
   }
 
   #isReachable(member: Member, { members }: PlanContext): Promise<boolean | undefined> {
@@ -120,17 +186,17 @@ export class ReturnCheck {
     ]);
     const after = { ...running, isReachable };
     this.#progress.saveVersions(name, { before, expected, after });
-    const lostAccess = await findLostAccess(name, expected.access ?? [], () =>
-      this.#environment.probeAccess(member),
-    );
-    const losses = [...lossesOf(name, { before, expected, after }), ...lostAccess];
+    const lostAccess = await this.#findLostAccess(member, expected.access ?? []);
+    const opened = expected.mayHideRemoval ? await this.#findOpenedPorts(member, expected.access ?? []) : [];
+    const losses = [...lossesOf(name, { before, expected, after }), ...lostAccess, ...opened];
     const texts = losses.map(({ text }) => text);
-    if (losses.some(({ key }) => !this.#progress.state.acceptedLosses?.includes(key)))
-      return this.#endWithLoss(
-        name,
-        losses,
-        lostAccess.some(({ key }) => !isProbeFailure(key)) ? [name] : [],
-      );
+    if (losses.some(({ key }) => !this.#progress.isAccepted(key))) {
+      const isLockedOut = lostAccess.some(({ key }) => !isProbeFailure(key));
+      const others = isLockedOut
+        ? await this.#othersWithoutAccess(member, expected.access ?? [], context)
+        : [];
+      return this.#endWithLoss({ name, process: identity }, losses, isLockedOut ? [name, ...others] : []);
+    }
     for (const text of [...texts, ...furtherFlagsText(name, expected, after)]) warn(text);
     if (failure !== null) return failure;
     const { done, loss } = this.#progress.state;
@@ -143,31 +209,93 @@ export class ReturnCheck {
     return this.#checkClients(checked);
   }
 
-  #endWithLoss(name: string, losses: readonly Loss[], lockedOut: readonly string[]): RestartEnd {
+  #findLostAccess(member: Member, access: ClientAccess): Promise<readonly Loss[]> {
+    return findLostAccess(nameOf(member), access, () => this.#environment.probeAccess(member));
+  }
+
+  /** An edit that Muster could not see may have removed the demand for a login. A confirmation covers that. */
+  async #findOpenedPorts(member: Member, before: ClientAccess): Promise<readonly Loss[]> {
+    const isOpen = (access: ClientAccess, port: string) =>
+      acceptsRequests(
+        access.filter(({ isSaved }) => !isSaved),
+        port,
+      );
+    const closed = before.filter(
+      (it) => !it.isSaved && it.stage === 'connection' && !isOpen(before, it.port),
+    );
+    if (closed.length === 0 || this.#progress.state.confirmed !== undefined) return [];
+    const after = await this.#environment.probeAccess(member);
+    // `findLostAccess` reports a probe that fails.
+    return closed
+      .filter(({ port }) => after.ok && isOpen(after.value, port))
+      .map(({ port }) => ({
+        key: `open ${port}`,
+        text: messages.portOpened({ server: nameOf(member), port }),
+      }));
+  }
+
+  /** The other servers with the change of this one on which the same probes fail. */
+  async #othersWithoutAccess(member: Member, access: ClientAccess, { members }: PlanContext) {
+    const { servers } = this.#progress.changeOf(nameOf(member));
+    const names: string[] = [];
+    for (const other of members.filter(
+      (it) => it !== member && isServing(it) && servers.includes(nameOf(it)),
+    ))
+      if ((await accessLostOn(other, { member, access }, this.#environment)).length > 0)
+        names.push(nameOf(other));
+    return names;
+  }
+
+  #endWithLoss(
+    { name, process }: { readonly name: string; readonly process: string | undefined },
+    losses: readonly Loss[],
+    lockedOut: readonly string[],
+  ): RestartEnd {
     const done = this.#progress.state.done.filter((it) => it !== name);
     this.#progress.save({
       current: null,
       done,
-      loss: { name, keys: losses.map(({ key }) => key), lockedOut: [...lockedOut] },
+      loss: { name, process, keys: losses.map(({ key }) => key), lockedOut: [...lockedOut] },
     });
     const texts = losses.map(({ text }) => text);
     return { ...end('failed', ...texts, messages.afterLoss({ servers: name })), hasLosses: true };
   }
 
+  /** The clients need not have tried every server with the change. One that keeps none of them is named too. */
+  #endWithClientLoss(
+    first: ClientLoss,
+    { losses, stayed }: ClientFindings,
+    { processes }: CheckedEnsemble,
+  ): RestartEnd {
+    const name = nameOf(first.member);
+    const seen = losses.map(({ member }) => nameOf(member));
+    const keepsClients = (server: string) =>
+      stayed.some(({ member, kind }) => nameOf(member) === server && kind === first.kind);
+    const others = this.#progress
+      .changeOf(name)
+      .servers.filter((it) => !seen.includes(it) && !keepsClients(it));
+    const same = { key: clientLossKey, text: messages.sameChange({ servers: others.join(', ') }) };
+    const all = others.length > 0 ? [...losses, same] : losses;
+    return this.#endWithLoss({ name, process: processes.get(name)?.identity }, all, [
+      ...new Set([...seen, ...others]),
+    ]);
+  }
+
   /** A client leaves a server at its stop, and may try it again only when a later one stops, so all are checked. */
-  async #checkClients({ context: { members }, rejections }: CheckedEnsemble): Promise<RestartEnd | null> {
-    const { clients, done, acceptedLosses } = this.#progress.state;
+  async #checkClients(checked: CheckedEnsemble): Promise<RestartEnd | null> {
+    const { context, rejections } = checked;
+    const { clients, done, applied = {} } = this.#progress.state;
     if (clients === undefined) return null;
-    const serving = members.filter(isServing);
-    const { losses, tested } = await this.#clients.judge(clients, {
+    const serving = context.members.filter(isServing);
+    const { losses, stayed } = await this.#clients.judge(clients, {
       serving,
-      restarted: serving.filter(({ site }) => done.includes(site.name)),
+      restarted: serving.filter((it) => [...done, ...Object.keys(applied)].includes(nameOf(it))),
       rejections,
     });
-    this.#progress.save({ clients: { ...clients, tested: [...tested] } });
-    const [open] = losses.filter(({ key }) => !acceptedLosses?.includes(key));
-    const lockedOut = [...new Set(losses.map(({ member }) => member.site.name))];
-    if (open !== undefined) return this.#endWithLoss(open.member.site.name, losses, lockedOut);
+    const tested = [...new Set([...clients.tested, ...stayed.map(({ kind }) => kind)])];
+    this.#progress.save({ clients: { ...clients, tested } });
+    const open = losses.find(({ key }) => !this.#progress.isAccepted(key));
+    if (open !== undefined) return this.#endWithClientLoss(open, { losses, stayed }, checked);
     for (const { text } of losses) this.#environment.warn(text);
     return null;
   }

@@ -1,11 +1,11 @@
 import { randomInt } from 'node:crypto';
-import { statSync } from 'node:fs';
+import { statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { assert, expect, it, onTestFinished, vi } from 'vitest';
 import type { RestartSelection } from '#api/outage/incidents.ts';
 import type { RestartObstacle } from '#api/outage/restart-check.ts';
 import { fail, ok } from '#base/result.ts';
 import { apiFailure } from '#control/console-server/failures.ts';
-import type { IneffectiveLine } from '../../diagnosis/next-start/ineffective-edits.ts';
 import { writeEvidence } from '../../diagnosis/testing/outages.ts';
 import type { PlanContext } from '../../repair-plan/plan.ts';
 import {
@@ -47,6 +47,8 @@ class Servers {
   skipped: readonly string[] = [];
   isIntact = true;
   ids = [1, 2, 3];
+  /** The servers that the operator stops and starts. */
+  byHand: readonly unknown[] = [];
   /** This function is called after each change. */
   onChange: (change: string) => unknown = () => undefined;
   /** How a server differs after its restart from what the check has predicted. */
@@ -141,7 +143,7 @@ class Servers {
               release: '3.9.4',
               ...this.newProcess,
             });
-          control.onDone?.(action);
+          control.onDone?.(action, { isByHand: this.byHand.includes(action.member?.id) });
           this.onChange(`${action.kind} ${action.member?.id}`);
         }
         return control.signal.aborted ? { outcome: 'interrupted', texts: [] } : { outcome: 'done' };
@@ -621,11 +623,106 @@ it.each<[string, readonly number[] | null, Partial<RestartEnvironment>, string]>
   expect(stopsIn(servers)).toBe(stops);
 });
 
-it('remembers a doubt that the first restarted server has removed from the check', async () => {
+it('does not count on a server that has another unknown change than the last one', async () => {
+  const { servers, environment } = withUnknownChange(() => [3]);
+  const other = { ...unknownChange, what: 'A script has changed.' };
+  servers.obstaclesOf = (id) => (id === 3 ? [unknownChange, other] : [other]);
+  servers.pendingChanges = () => ['A file has changed.'];
+  const { outcome } = await servers.restart({ ...environment, selection: { only: ['3'] } });
+  expect([outcome, servers.changes]).toEqual(['blocked', []]);
+});
+
+it('guards the last server if a doubt outlasts each restart', async () => {
   const { servers, environment } = withUnknownChange(() => [2]);
-  servers.obstaclesOf = () => (servers.changes.length > 0 ? [] : [unknownChange]);
-  for (const _ of ['first', 'repeated'])
-    expect([(await servers.restart(environment)).outcome, stopsIn(servers)]).toEqual(['blocked', '13']);
+  servers.obstaclesOf = () => [unknownChange];
+  for (const only of [['1'], ['3'], ['2']]) await servers.restart({ ...environment, selection: { only } });
+  expect(stopsIn(servers)).toBe('13');
+});
+
+it('guards the last server after a change that is certain, such as the loss of a security flag', async () => {
+  const { servers, environment } = withUnknownChange(() => [2]);
+  const lostFlag = { ...unknownChange, kind: 'configuration', safe: 'no' } as const;
+  servers.obstaclesOf = (id) => (servers.changes.includes(`start ${id}`) ? [] : [lostFlag]);
+  await servers.restart(environment);
+  expect(stopsIn(servers)).toBe('13');
+});
+
+it.each([
+  ['has a client', true, false, ''],
+  ['has no client', false, false, '2'],
+  ['is still open on a peer', true, true, '2'],
+])('decides on the last server with a removed port that %s', async (_, hasClient, isOnPeer, stops) => {
+  const servers = new Servers();
+  servers.obstaclesOf = (id) => (id === 2 ? [{ ...unknownChange, endingPort: 2281 }] : []);
+  const listeners = isOnPeer ? [{ address: '0.0.0.0', port: 2281 }] : [];
+  servers.sketchOf = (id) => ({ site: { ...sampleMember(id).site, listeners } });
+  const client = { kind: 'secure', address: '10.0.0.9', port: 1, localAddress: '', life: 'lasting' } as const;
+  await servers.restart({
+    selection: { only: ['2'] },
+    accept: async () => true,
+    sampleSockets: async ({ site }) => (hasClient && site.secureClient?.port === '2281' ? [client] : []),
+  });
+  expect(stopsIn(servers)).toBe(stops);
+});
+
+it('keeps the only server with a pending change that the others can reach', async () => {
+  const servers = new Servers();
+  servers.pendingChanges = (id) => (id === 2 ? ['A file has changed.'] : []);
+  const { undoOn } = await servers.restart({
+    selection: { onlyPending: true },
+    isReachable: async ({ id }) => id === 2,
+  });
+  expect([undoOn, servers.changes]).toEqual([['zk-1', 'zk-3'], []]);
+});
+
+it('does not claim the restart of a server that the operator has stopped and started', async () => {
+  const servers = new Servers();
+  servers.byHand = [3];
+  expect(String((await servers.restart()).report?.changes)).toBe(
+    'Muster restarted zk-1, zk-2. The operator changed zk-3 by hand.',
+  );
+});
+
+it('continues an incident in which an earlier version has saved its doubts', async () => {
+  const { servers, environment } = withUnknownChange(() => [2]);
+  const { folder, state } = unfinishedRestart(writeEvidence({}), ['ssh://zk-1.test']);
+  const restart = {
+    done: ['zk-1'],
+    current: null,
+    inDoubt: ['zk-1', 'zk-2', 'zk-3'],
+    untested: ['untested plain'],
+  };
+  writeFileSync(join(folder, 'incident.json'), JSON.stringify({ ...state, restart }));
+  servers.changes.push('stop 1', 'start 1');
+  const incident = unfinishedRestart(dirname(folder), ['ssh://zk-1.test']);
+  const { outcome } = await servers.restart({ ...environment, incident });
+  expect([incident.folder, outcome, stopsIn(servers)]).toEqual([folder, 'blocked', '13']);
+});
+
+it.each([
+  [[], 'verified', '132'],
+  [[{ ...unknownChange, settings: ['*'], isTriedByRestart: true }], 'failed', '1'],
+  [[{ ...unknownChange, settings: ['*'] }], 'verified', '132'],
+])('with the doubts %j, is %s if a port no longer needs a login', async (doubts, outcome, stops) => {
+  const servers = new Servers();
+  servers.obstaclesOf = (id) => (servers.changes.includes(`start ${id}`) ? [] : doubts);
+  const closed = [{ port: '2181', isSaved: false, stage: 'connection' } as const];
+  const probeAccess: RestartEnvironment['probeAccess'] = async ({ id }) =>
+    ok(servers.changes.includes(`start ${id}`) ? [...closed, ...ownSession] : closed);
+  const ending = await servers.restart({ probeAccess, accept: async () => true });
+  expect([ending.outcome, stopsIn(servers)]).toEqual([outcome, stops]);
+});
+
+it('names every server with the change on which its own probe fails', async () => {
+  const servers = new Servers();
+  servers.pendingChanges = (id) => (servers.changes.includes(`start ${id}`) ? [] : ['A file has changed.']);
+  const probeAccess: RestartEnvironment['probeAccess'] = async ({ id }) =>
+    ok(id !== 2 && servers.changes.includes('start 3') ? [] : ownSession);
+  const { report, undoOn } = await servers.restart({ probeAccess });
+  expect([String(report?.state), undoOn]).toEqual([
+    expect.stringContaining('locked out of zk-1, zk-3.'),
+    ['zk-1', 'zk-3'],
+  ]);
 });
 
 it('does not take a slow rejection for a client that stays', async () => {
@@ -670,37 +767,34 @@ it('offers a recovery instead of itself once the service is down', async () => {
   expect(stopsIn(servers)).toBe('1');
 });
 
-it('names a change that is still pending after the restart', async () => {
+it('fails while a change is still pending after the restart, until that is accepted', async () => {
   const servers = new Servers();
   servers.pendingChanges = (id) => (id === 3 ? ['The unit needs a reload.'] : []);
-  expect((await servers.restart()).texts.map(String)).toContain(
+  const { outcome, texts } = await servers.restart();
+  expect([outcome, String(texts[0])]).toEqual([
+    'failed',
     'The following is still without effect on zk-3. The unit needs a reload.',
-  );
+  ]);
+  const accepted = await servers.restart({ selection: { acceptsLosses: true } });
+  expect([accepted.outcome, servers.changes]).toEqual(['verified', whole]);
 });
 
-it.each<[string, IneffectiveLine, string[], boolean]>([
-  ['a misspelled key', { text: 'A line.' }, [], true],
-  [
-    'an edited setting that the process lacks',
-    { setting: 'initLimit', text: 'A line.' },
-    ['initLimit'],
-    true,
-  ],
-  ['a setting that is only reported in another form', { setting: 'dataDir', text: 'A line.' }, [], false],
-  ['an edit that a later line replaces', { replaced: 'initLimit', text: 'A line.' }, [], true],
-  ['an old line that the edit replaces', { replaced: 'initLimit', text: 'A line.' }, ['initLimit'], false],
-])('decides whether %s is named as without effect', async (_, line, editedSettings, isNamed) => {
-  const servers = new Servers();
-  servers.pendingChanges = (id) => (servers.changes.includes(`start ${id}`) ? [] : ['A file has changed.']);
-  const check: RestartEnvironment['check'] = async (unreachable) => {
-    const checked = await servers.check(unreachable);
-    assert(checked.ok);
-    const processes = [...checked.value.processes].map(
-      ([name, own]) =>
-        [name, { ...own, next: { ...own.next, editedSettings }, ineffective: [line] }] as const,
-    );
-    return ok({ ...checked.value, processes: new Map(processes) });
-  };
-  const { outcome, texts } = await servers.restart({ check });
-  expect([outcome, String(texts).includes('without effect')]).toEqual(['verified', isNamed]);
-});
+it.each([
+  [['initLimit'], 'failed'],
+  [['tickTime'], 'verified'],
+])(
+  'after an edit of %j, is %s each time if the process lacks the value of initLimit',
+  async (editedSettings, outcome) => {
+    const servers = new Servers();
+    const ineffective = [{ key: 'initLimit', text: 'A line.' }];
+    const check: RestartEnvironment['check'] = async (unreachable) => {
+      const checked = await servers.check(unreachable);
+      assert(checked.ok);
+      const processes = [...checked.value.processes].map(
+        ([name, own]) => [name, { ...own, next: { ...own.next, editedSettings }, ineffective }] as const,
+      );
+      return ok({ ...checked.value, processes: new Map(processes) });
+    };
+    for (const _ of ['first', 'repeated']) expect((await servers.restart({ check })).outcome).toBe(outcome);
+  },
+);

@@ -6,8 +6,8 @@
  * next round begins by comparing that server with what it offered before (`return-check.ts`).
  *
  * Two things would break this: a stop that rests on the check of an earlier round, and a doubt that is forgotten once
- * the first server has returned. The progress is saved before each stop, so a repeated command continues with the same
- * doubts and expectations (`restart-progress.ts`).
+ * the first server has returned. Each doubt therefore follows from the servers' state (`change-spread.ts`). The progress
+ * is saved before each stop, so a repeated command continues with the same expectations (`restart-progress.ts`).
  */
 
 import type { CheckedServer } from '#api/outage/restart-check.ts';
@@ -22,7 +22,8 @@ import { holds, isComplete, isServing, leaderLast } from '../../repair-plan/pred
 import { mayOpenSession, shortfallText } from '../../repair-plan/shortfall.ts';
 import type { Member } from '../../repair-plan/situation.ts';
 import { dependentUnitTexts } from '../../repair-plan/steps/supervisors.ts';
-import { hasUnknownChange } from './last-server.ts';
+import { hasUnknownChange } from './change-spread.ts';
+import type { NextStop } from './last-server.ts';
 import {
   conclusion,
   end,
@@ -67,8 +68,6 @@ export class RollingRestart {
   readonly #unreachable = new Set<string>();
   #hasReviewedDone = false;
   #last: LastSituation | undefined;
-  /** The pending changes of the servers that this run has stopped. */
-  readonly #applied = new Map<string, readonly DisplayText[]>();
   readonly #progress: RestartProgress;
   readonly #returns: ReturnCheck;
 
@@ -84,8 +83,11 @@ export class RollingRestart {
     for (let round = 0; result === null && !signal.aborted; round += 1)
       result = await this.#round(round === 0);
     if (result === null || signal.aborted) result = end('interrupted', messages.interrupted);
-    const run = { state: this.#progress.state, last: this.#last, applied: this.#applied };
-    result = await withServiceState(result, run, this.#environment);
+    result = await withServiceState(
+      result,
+      { progress: this.#progress, last: this.#last },
+      this.#environment,
+    );
     incident.record('result', result);
     incident.progress.end(result);
     if (result.outcome === 'verified' && !isDryRun) incident.update({ isClosed: true });
@@ -99,7 +101,7 @@ export class RollingRestart {
     if (signal.aborted) return null;
     if (!checked.ok) return end('failed', checked.error.what, checked.error.todo);
     const { check, context } = checked.value;
-    this.#last = { context, isOutdated: false };
+    this.#last = { check, context, isOutdated: false };
     const error = isFirst ? selectionError(selection, context.members) : null;
     if (error !== null) return { ...end('blocked', error), next: null };
     const current = context.members.find(
@@ -175,8 +177,8 @@ export class RollingRestart {
       )
       .sort((a, b) => Number(hasLoss(b)) - Number(hasLoss(a)));
     const [next] = remaining;
-    if (next === undefined) return conclusion(this.#progress.state, selection, checked);
-    if (this.#progress.repeatsClientLoss(check))
+    if (next === undefined) return conclusion(this.#progress, selection, checked);
+    if (this.#progress.repeatsClientLoss(checked))
       return {
         ...end('blocked', messages.clientLossRemains({ server: this.#progress.state.loss?.name })),
         hasLosses: true,
@@ -185,7 +187,7 @@ export class RollingRestart {
     const shown = waiting.flatMap(subjectsOf);
     if (this.#approved === null) {
       const askedAtMs = performance.now();
-      const needsConfirmation = waiting.some(({ safe }) => safe !== 'yes');
+      const needsConfirmation = waiting.some(({ obstacles }) => obstacles.some((it) => !it.isTriedByRestart));
       const declined = await this.#ask(
         remaining,
         context,
@@ -193,7 +195,6 @@ export class RollingRestart {
       );
       if (declined !== null) return declined;
       this.#approved = shown;
-      this.#progress.addDoubts(waiting.filter(hasUnknownChange).map(({ name }) => name));
       if (performance.now() - askedAtMs > answerMsMax) return null;
     } else {
       if (shown.some((text) => !this.#approved?.includes(text)))
@@ -201,10 +202,8 @@ export class RollingRestart {
       const obstacles = await checkStarts(restartOf(next));
       if (obstacles.length > 0) return end('blocked', ...obstacles);
     }
-    const failure =
-      (hasCommitted ? null : await this.#returns.testCommit(next)) ??
-      (await this.#returns.guardLastServer(next, { ...checked, context }));
-    return failure ?? this.#restart(next, { ...checked, context }, done.length + remaining.length);
+    const failure = hasCommitted ? null : await this.#returns.testCommit(next);
+    return failure ?? this.#restart({ member: next, waiting: remaining }, { ...checked, context });
   }
 
   /** The majority stays that of the whole server list. */
@@ -255,17 +254,18 @@ export class RollingRestart {
     return (await approve(plan, actions, context)) ? null : end('declined', messages.notApproved);
   }
 
-  async #restart(member: Member, checked: CheckedEnsemble, total: number): Promise<RestartEnd | null> {
-    const { check, context } = checked;
+  async #restart(stop: NextStop, checked: CheckedEnsemble): Promise<RestartEnd | null> {
+    const [{ member, waiting }, { context }] = [stop, checked];
     const { signal, report } = this.#environment;
     const { name } = member.site;
     const baseline = await this.#returns.observe(member, checked);
     if (signal.aborted) return null;
     if (!baseline.ok) return end('failed', baseline.error.what, baseline.error.todo);
-    report(messages.restarting({ server: name, number: this.#progress.state.done.length + 1, total }));
-    const changes = check.servers.find((it) => it.name === name)?.pendingChanges ?? [];
-    this.#applied.set(name, changes);
-    this.#returns.expect(member, checked, baseline.value, changes);
+    const refusal = await this.#returns.guard(stop, checked, baseline.value);
+    if (refusal !== null || signal.aborted) return refusal;
+    const count = this.#progress.state.done.length;
+    report(messages.restarting({ server: name, number: count + 1, total: count + waiting.length }));
+    this.#returns.expect(member, checked, baseline.value);
     const failure = await this.#withoutInterruption(async () => {
       let hasStopped = false;
       const stopFailure = await this.#run(act('stop', [member]), context, {
@@ -343,7 +343,13 @@ export class RollingRestart {
   ): Promise<RestartEnd | null> {
     this.#environment.incident.progress.update({ hasChanges: true });
     if (this.#last) this.#last.isOutdated = true;
-    const result = await this.#environment.run(actions, context, control);
+    const result = await this.#environment.run(actions, context, {
+      ...control,
+      onDone: (action, how) => {
+        if (how?.isByHand && action.member) this.#progress.saveByHand(action.member.site.name);
+        control.onDone?.(action, how);
+      },
+    });
     if (result.outcome !== 'failed') return result.outcome === 'done' ? null : result;
     return result.unloaded
       ? this.#stopAgain(result.unloaded, result.failure, context)
