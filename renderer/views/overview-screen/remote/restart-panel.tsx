@@ -44,7 +44,7 @@ export function RestartPanel({ remote }: { readonly remote: RemoteEnsembleView }
     { sources },
     { everyMs: 2_000, isEnabled: sources.length > 0 },
   );
-  const [excluded, setExcluded] = useState<readonly string[]>([]);
+  const [excluded, setExcluded] = useExcluded(query.last?.value.incident?.progress.ending?.undoOn);
   const [onlyPending, setOnlyPending] = useState(false);
   const [withTrial, setWithTrial] = useState(true);
   if (sources.length === 0) return null;
@@ -126,6 +126,17 @@ export function RestartPanel({ remote }: { readonly remote: RemoteEnsembleView }
       </div>
     </Panel>
   );
+}
+
+/** The servers that the operator leaves out. A new ending includes those again that need its undo. */
+function useExcluded(undoOn: readonly string[] = []) {
+  const [choice, setChoice] = useState<{ names: readonly string[]; undoOn: string }>({
+    names: [],
+    undoOn: '',
+  });
+  if (choice.undoOn !== String(undoOn))
+    setChoice({ names: choice.names.filter((name) => !undoOn.includes(name)), undoOn: String(undoOn) });
+  return [choice.names, (names: readonly string[]) => setChoice({ ...choice, names })] as const;
 }
 
 function Run({ incident }: IncidentProps) {
