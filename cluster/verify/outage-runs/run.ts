@@ -29,6 +29,7 @@ interface Arguments {
   readonly only: string;
   readonly parallel: number;
   readonly restarts?: number;
+  readonly divided?: true;
   readonly traced?: number;
   readonly layout?: (typeof layouts)[number];
   readonly changes: string;
@@ -205,6 +206,7 @@ const parseArguments = () =>
       'test muster doctor on seeded changes; 0 tests muster restart',
       integerParser({ min: 0 }),
     )
+    .option('--divided', 'with --restarts: divide seeded rolling restarts into several commands')
     .option(
       '--traced <count>',
       'test muster doctor on changes to the files that a traced start reads',
@@ -230,8 +232,10 @@ export async function runOutages(scenarios: readonly Scenario[]): Promise<number
   const options = parseArguments();
   if (options.traced !== undefined) return runTracedJobs(options, options.traced);
   const { output, only, parallel, restarts, from, with: mode } = options;
-  if (restarts !== undefined)
-    return runRestartJobs({ restarts: { seed: from, count: restarts } }, only || 'debian', output);
+  if (restarts !== undefined) {
+    const trials = { seed: from, count: restarts, isDivided: options.divided === true };
+    return runRestartJobs({ restarts: trials }, only || 'debian', output);
+  }
   const repairs = selectRepairs(options);
   const queue: Job[] = [];
   for (const release of releases) {

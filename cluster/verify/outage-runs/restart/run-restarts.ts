@@ -1,6 +1,6 @@
 /** Compares the verdicts of `muster doctor` with real restarts, and runs `muster restart` under writes. */
-import { equal } from 'node:assert/strict';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { deepEqual, equal } from 'node:assert/strict';
+import { copyFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { epochOf } from '#api/history/log-ranges.ts';
@@ -9,14 +9,17 @@ import { createSeededRandom } from '#base/seeded-random.ts';
 import { createZkClient } from '#client/client.ts';
 import type { Release } from '../releases.ts';
 import { runWithSsh } from '../repair/command-operator.ts';
-import { Hosts, runOn } from '../repair/hosts.ts';
+import { Hosts, runOn, workFolder } from '../repair/hosts.ts';
 import { address, hostFolder, shell, userId } from '../sandbox.ts';
 import { changes } from './changes.ts';
+import { runDividedRestarts } from './divided-restarts.ts';
 
 export interface RestartTrials {
   readonly seed: number;
   /** With 0, only the rolling restart runs. */
   readonly count: number;
+  /** The trials are rolling restarts in several commands. */
+  readonly isDivided: boolean;
 }
 
 const sources = 'ssh://zk-1 ssh://zk-2 ssh://zk-3';
@@ -25,7 +28,7 @@ const rejoinMsMax = 45_000;
 /** One ensemble serves all trials. Throws after a wrong "yes", or if the rolling restart loses anything. */
 export async function runRestarts(
   release: Release,
-  { seed, count }: RestartTrials,
+  { seed, count, isDivided }: RestartTrials,
   output: string,
 ): Promise<void> {
   const hosts = new Hosts(release, { snapshotsOften: true });
@@ -34,6 +37,13 @@ export async function runRestarts(
   await hosts.form(1, 2, 3);
   await hosts.write(1, 100);
   mkdirSync(output, { recursive: true });
+  if (isDivided || count === 0) {
+    try {
+      return await (isDivided ? runDividedRestarts(hosts, { seed, count }) : restartUnderWrites(hosts));
+    } finally {
+      copyFileSync(join(workFolder, 'transcript.txt'), join(output, `restart-${release.name}.txt`));
+    }
+  }
   const names = Object.keys(changes);
   const wrong = { yes: [] as string[], no: [] as string[] };
   for (let trial = seed; trial < seed + count; trial += 1) {
@@ -43,7 +53,6 @@ export async function runRestarts(
     console.log(`${trial} ${name}: ${safe}, ${truth}. ${verdict?.obstacles[0]?.what ?? ''}`);
     if ((safe === 'yes') !== hasRejoined) wrong[hasRejoined ? 'no' : 'yes'].push(name);
   }
-  if (count === 0) return restartUnderWrites(hosts, join(output, `restart-${release.name}.txt`));
   console.log(
     `Wrong "yes": ${wrong.yes.join(', ') || 'none'}. Wrong "no" or "unknown": ${wrong.no.join(', ') || 'none'}.`,
   );
@@ -102,7 +111,7 @@ async function rejoins(hosts: Hosts, id: number): Promise<boolean> {
   return [...hosts.acknowledged].every(([path, written]) => values.get(path) === written.at(-1));
 }
 
-async function restartUnderWrites(hosts: Hosts, transcript: string): Promise<void> {
+async function restartUnderWrites(hosts: Hosts): Promise<void> {
   const { zk } = hosts;
   const epoch = async () => epochOf(Number(/Zxid: (\w+)/.exec(await zk.srvr(zk.leader))?.[1]));
   const processes = () => shell('pgrep -x java').trim().split('\n');
@@ -124,17 +133,20 @@ async function restartUnderWrites(hosts: Hosts, transcript: string): Promise<voi
   })();
   zk.configure(zk.ids, { initLimit: 70 });
   shell(`${changes['largerHeap']}`, hostFolder(1));
+  // No check has seen the former configuration. That must not cost the restart a confirmation.
+  deepEqual(
+    (await askDoctor(hosts)).servers.map(({ safe }) => safe),
+    ['unknown', 'unknown', 'unknown'],
+  );
   const { isSuccess, stdout, stderr } = await runWithSsh(
     hosts,
     // The first run is killed while it has a server stopped.
-    `muster doctor ${sources} || exit
-    muster restart --yes ${sources} &
+    `muster restart --yes ${sources} &
     while [ $(pgrep -c -x java) -ge 3 ]; do kill -0 $! || exit; sleep 0.1; done
     kill -9 $!; wait; muster restart --yes ${sources}`,
   );
   isWriting = false;
   await writing;
-  writeFileSync(transcript, stdout + stderr);
   equal(isSuccess, true, stdout + stderr);
   equal(
     processes().filter((pid) => !firstProcesses.includes(pid)).length,
