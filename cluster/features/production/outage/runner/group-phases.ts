@@ -42,7 +42,7 @@ export function groupPhases(actions: readonly Action[], situation: RepairSituati
     const own = actions.filter((_, index) => names[index] === name);
     const steps = own.map(({ kind, member }) => ({ action: kind, member: member ?? null }));
     const text = phaseText(name, steps, (kind, servers) =>
-      stepText(kind, namesAmong(servers, situation.members.length)),
+      stepText(kind, namesAmong(servers, situation.members.length + situation.omitted.length)),
     );
     const done = actions.slice(0, names.lastIndexOf(name) + 1);
     const expected = situation.members.flatMap((member): readonly PeerCondition[] => {

@@ -286,6 +286,12 @@ it.each([
   expect(String(groupPhases(actions, context).at(-1)?.text)).toBe(`One server at a time: ${text}`);
 });
 
+it('does not say that it starts all servers if one is left out', () => {
+  const { actions, context } = sketchPlan('start1 start2', [stopped, stopped, stopped]);
+  const [members, omitted] = [context.members.slice(0, 2), context.members.slice(2)];
+  expect(String(groupPhases(actions, { ...context, members, omitted })[0]?.text)).toBe('Start zk-1, zk-2.');
+});
+
 describe.each([
   ['script', 1],
   ['docker', null],
