@@ -20,6 +20,11 @@ export const dataRepairMessages = defineMessages('dataRepair', {
     other:
       '{count} transactions of {servers} are left out, apart from the changes that were imported ({zxids}). They are saved in {path}.',
   },
+  imported: {
+    one: 'The change in one transaction of {servers} is in service under a new zxid ({zxids}). The original is saved in {path}.',
+    other:
+      'The changes in {count} transactions of {servers} are in service under new zxids ({zxids}). The originals are saved in {path}.',
+  },
   earlierCopy: 'an earlier copy',
   aVoter: 'a voter',
   seen: 'A client has seen at least one of them, so it was committed.',

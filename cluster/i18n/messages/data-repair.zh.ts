@@ -10,6 +10,7 @@ export const dataRepair: Translation<typeof dataRepairMessages> = {
     '{servers}的 {count} 个事务未被采用（{zxids}）。没有证据表明它们已提交。它们已保存在 {path}。',
   leftOut: '{servers}的 {count} 个事务未被采用（{zxids}）。它们已保存在 {path}。',
   partlyLeftOut: '除已导入的更改外，{servers}的 {count} 个事务未被采用（{zxids}）。它们已保存在 {path}。',
+  imported: '{servers}的 {count} 个事务中的更改已以新的 zxid 生效（{zxids}）。原始事务已保存在 {path}。',
   earlierCopy: '较早的副本',
   aVoter: '某个投票者',
   seen: '有客户端见过其中至少一个事务，因此它已提交。',

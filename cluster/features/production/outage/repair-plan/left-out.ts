@@ -6,6 +6,7 @@ import { hex } from '#base/ids.ts';
 import { type DisplayText, joinText, uniqueTexts } from '#i18n/message.ts';
 import { dataRepairMessages as messages } from '#i18n/messages/data-repair.en.ts';
 import type { Repair } from './actions.ts';
+import { importedIdOf } from './losses.ts';
 import { memberName, serverName } from './names.ts';
 import type { CopyBranch, DataFiles, RepairSituation } from './situation.ts';
 
@@ -53,6 +54,16 @@ export const unheldRanges = (situation: RepairSituation): readonly IndexRange[] 
       !heldBranches(situation).some((it) => isLeftOut(it, situation, true) && it.from <= from && to <= it.to),
   );
 
+/** After an import, only a comparison of the trees shows that nothing is missing. A saved import is not compared again. */
+function outcomeOf(branch: HeldBranch, { givenUp, confirmed }: RepairSituation) {
+  const { doubt, to, endId, lacksChanges, isContinuation } = branch;
+  if (doubt === null) return 'proposalsLeftOut';
+  if (!includesIndex(givenUp, to) || confirmed.includes(endId)) return 'leftOut';
+  return lacksChanges || isContinuation || confirmed.includes(importedIdOf(endId))
+    ? 'partlyLeftOut'
+    : 'imported';
+}
+
 /** One sentence for each history. `isFinal`: the data is verified, so no decision or import is pending. */
 export function leftOutTexts(
   situation: RepairSituation,
@@ -63,11 +74,9 @@ export function leftOutTexts(
     const held = all.filter((it) => it.endId === endId);
     const [longest] = held.toSorted((a, b) => b.to - a.to);
     if (longest === undefined) return [];
-    const { doubt, to, transactions, writes, files } = longest;
-    const wasImported = includesIndex(situation.givenUp, to) && !situation.confirmed.includes(endId);
-    const describe =
-      doubt === null ? messages.proposalsLeftOut : wasImported ? messages.partlyLeftOut : messages.leftOut;
+    const { transactions, writes, files } = longest;
     const servers = uniqueTexts(held.flatMap(({ server }) => server ?? []));
+    const describe = messages[outcomeOf(longest, situation)];
     return describe({
       count: transactions,
       zxids: writes.length > 0 ? `${rangeText(longest)}: ${writes.join(', ')}` : rangeText(longest),

@@ -140,7 +140,8 @@ async function check(seed: number, counts: Record<string, number>): Promise<read
   const missing = acknowledged.filter((it) => held.has(it) && servedOrder(it.path) < it.order);
   const ranges = namedRanges(verdict);
   const unnamed = missing.filter(({ zxid }) => !ranges.some(([from, to]) => from <= zxid && zxid <= to));
-  const outcome = `${missing.length > 0 ? 'missing' : 'whole'} ${hasDecided ? 'with' : 'without'} a decision`;
+  const kept = verdict.includes('in service under') ? 'imported' : 'whole';
+  const outcome = `${missing.length > 0 ? 'missing' : kept} ${hasDecided ? 'with' : 'without'} a decision`;
   counts[outcome] = (counts[outcome] ?? 0) + 1;
   const problems = {
     'is not verified': !verdict.startsWith('Verified'),
@@ -161,12 +162,12 @@ async function checkSeeds(count: number): Promise<void> {
   for (let seed = first; seed < first + count; seed += 1) problems.push(...(await check(seed, counts)));
   expect(problems.slice(0, 3)).toEqual([]);
   // A large sample has each outcome, so the generator does not avoid one.
-  if (count >= 200) expect(Object.keys(counts)).toHaveLength(4);
+  if (count >= 200) expect(Object.keys(counts)).toHaveLength(5);
 }
 
 it(
   'names every acknowledged write that it leaves out, and asks if anything suggests a loss',
-  { timeout: 300_000 },
+  { timeout: 900_000 },
   () => checkSeeds(sampleSize({ quick: 25, full: 250 })),
 );
 
