@@ -23,7 +23,7 @@ import {
 } from './predicates.ts';
 import { restoredEndId } from './refused-clients.ts';
 import type { Member, Recovery, RepairSituation } from './situation.ts';
-import { verificationFailures } from './verification.ts';
+import { hasRepairableFailure } from './verification.ts';
 
 export type Facts = Awaited<ReturnType<typeof computeFacts>>;
 export type Quorum = ReturnType<typeof quorumFacts>;
@@ -83,7 +83,7 @@ export async function computeFacts(situation: RepairSituation) {
     needsRepair:
       hasFaultWithoutCause(situation) ||
       faults.some((fault) => needsRepair(fault, situation)) ||
-      (earlier !== null && verificationFailures(situation).length > 0),
+      (earlier !== null && hasRepairableFailure(situation)),
     /** The leaders whose configuration lists no servers. */
     standalones: leaders.filter(({ isConfiguredStandalone }) => isConfiguredStandalone),
     /** A full disk leaves invalid snapshots, and with `autopurge` a start then deletes the valid ones. */

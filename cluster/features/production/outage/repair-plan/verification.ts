@@ -20,14 +20,21 @@ import { abandonedRepairTexts, describeRepair, openRepairs } from './unfinished-
 import { unmountedTexts } from './unmounted-volumes.ts';
 
 /** The reasons why the verification fails. There are none if the data is verified. */
-export function verificationFailures(situation: RepairSituation): readonly DisplayText[] {
+export const verificationFailures = (situation: RepairSituation): readonly DisplayText[] =>
+  failuresWith(openOlderData(situation)?.texts ?? [], situation);
+
+/** Data that no file has needs a decision, and no repair. */
+export const hasRepairableFailure = (situation: RepairSituation): boolean =>
+  failuresWith([], situation).length > 0;
+
+function failuresWith(olderData: readonly DisplayText[], situation: RepairSituation): readonly DisplayText[] {
   const { members, topology } = situation;
   const listed = members.filter(isListed);
   const [leader, rival] = members.filter(({ isLeader }) => isLeader);
   const discrepancies = [
     ...unmountedTexts(situation),
     ...differenceTexts(members, { losesSecurity: true }),
-    ...(openOlderData(situation)?.texts ?? []),
+    ...olderData,
     ...openDiscrepancies(situation).map(({ what }) => what),
     ...openRepairs(situation).map(describeRepair),
     ...(membershipChange(situation)?.texts ?? []),
