@@ -48,6 +48,10 @@ export const monitoringMessages = defineMessages('monitoring', {
   zxidDecreased: "The ensemble's last zxid went back from {from} to {to}",
   znodesDecreased: 'The ensemble had {from} znodes before the outage, and has come back with {to}',
   lossSince: '{what}. It had {count} znodes at {time}',
+  lossOfConnection:
+    'The connection {name} reports a loss of data after {time}, when the ensemble had {count} znodes. Compare the data with `muster recover` before you restart a server.',
+  noSessionAfterLoss:
+    'The servers refuse every session that has seen the newer data. Muster opens a new one when its own has expired.',
   historyReplaced: 'The ensemble is at zxid {to}, but no longer has the data that it had at {from}',
   recordUnusable: 'Muster cannot tell whether the data has gone back. {problem}',
   recordUnusableAdvice: 'Make that file and its folder usable, or delete the file.',

@@ -40,6 +40,9 @@ export const monitoring: Translation<typeof monitoringMessages> = {
   zxidDecreased: '集群的最新 zxid 从 {from} 回退到 {to}',
   znodesDecreased: '集群中断前有 {from} 个 znode，恢复后只有 {to} 个',
   lossSince: '{what}。它在 {time} 有 {count} 个 znode',
+  lossOfConnection:
+    '连接 {name} 报告 {time} 之后有数据丢失，当时集群有 {count} 个 znode。重启服务器之前，请先用 `muster recover` 比较数据。',
+  noSessionAfterLoss: '服务器会拒绝所有见过较新数据的会话。Muster 会在自己的会话过期后打开新会话。',
   historyReplaced: '集群现处于 zxid {to}，但已不再保有它在 {from} 时的数据',
   recordUnusable: 'Muster 无法判断数据是否回退。{problem}',
   recordUnusableAdvice: '请使该文件及其目录可用，或删除该文件。',

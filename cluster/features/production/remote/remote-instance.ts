@@ -74,6 +74,7 @@ export async function openRemote(
   const { tunnel } = target;
   scope.add(async () => tunnel?.close());
   const ensemble = new RemoteEnsemble(connection, target, parts.onReadOnly);
+  scope.add(() => ensemble.monitor.regressions.record.flush());
   scope.add(() => ensemble.close());
   // An address without a saved connection may lead to another ensemble each time.
   if (connection.id !== '') await rememberObservations(ensemble, parts.named ?? connection, context);

@@ -1,16 +1,20 @@
-/** Gives an incident what the connections of its servers have observed, and returns its decisions to them. */
+/**
+ * Gives an incident or a diagnosis what the connections of its servers have observed, and returns its findings and
+ * decisions to them.
+ */
 import { dirname, join } from 'node:path';
-import { epochZxids } from '#api/history/log-ranges.ts';
+import { epochZxids, includesIndex } from '#api/history/log-ranges.ts';
 import type { ConnectionView } from '#api/remote/connections.ts';
 import { hex } from '#base/ids.ts';
+import { timestampText } from '#base/timestamp.ts';
 import { ConnectionStore } from '#features/production/connections/connection-store.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { monitoringMessages } from '#i18n/messages/monitoring.en.ts';
-import type { ConnectionFacts } from '../diagnosis/situation/observed-signs.ts';
+import { type ConnectionFacts, isAboutServers } from '../diagnosis/situation/observed-signs.ts';
 import { connectionsOf } from '../hosts/connection-match.ts';
 import type { Host } from '../hosts/host.ts';
 import type { ProgramRunner } from '../hosts/program-runner.ts';
-import { type Observation, ObservationRecord } from '../observed-data/observation-record.ts';
+import { newestZnode, type Observation, ObservationRecord } from '../observed-data/observation-record.ts';
 import { olderDataLoss } from '../repair-plan/older-data.ts';
 import { isServing } from '../repair-plan/predicates.ts';
 import type { ReachedZxid } from '../repair-plan/reached-zxid.ts';
@@ -24,38 +28,59 @@ type Examine = RecoveryEnvironment['examine'];
 interface Observer {
   readonly connection: ConnectionView;
   readonly record: ObservationRecord;
-  /** The last observation before the first collection of this run. A later one can be ahead of the files. */
-  readonly latest: Observation | null;
+  /** The last observation of each epoch before the first collection. A later one can be ahead of the files. */
+  readonly seen: readonly Observation[];
+}
+
+export interface Reach {
+  readonly hosts: readonly Host[];
+  readonly runner: ProgramRunner;
 }
 
 interface Options {
-  readonly incident: Incident;
-  /** Null if a person has supplied the files, which then belong to the incident's connection at most. */
-  readonly reach: { readonly hosts: readonly Host[]; readonly runner: ProgramRunner } | null;
+  /** Muster's home. */
+  readonly home: string;
+  /** The name of the connection that a person has chosen. */
+  readonly connection: string | null;
+  readonly incident: Incident | null;
+  /** A dry run or a diagnosis accepts and ends no loss. */
   readonly isDryRun: boolean;
+  /** Null if a person has supplied the files, which then belong to the chosen connection at most. */
+  readonly reach: Reach | null;
   readonly notify: (text: DisplayText) => void;
+}
+
+/** An incident that was created elsewhere has nothing to do with the connections here. */
+export async function withIncidentObservations(
+  examine: Examine,
+  options: Omit<Options, 'home' | 'connection'> & { readonly incident: Incident },
+): Promise<Examine> {
+  const { isOwn, folder, state } = options.incident;
+  const home = dirname(dirname(folder));
+  return isOwn ? withObservations(examine, { ...options, home, connection: state.connection }) : examine;
 }
 
 /** Call it before the first collection. */
 export async function withObservations(examine: Examine, options: Options): Promise<Examine> {
-  const { incident, reach, notify } = options;
-  const all = incident.isOwn ? await readObservers(options) : [];
-  const ofHosts = new Set<string>();
+  const { reach, notify } = options;
+  const all = await readObservers(options);
+  const ofHosts = new Set<Observer>();
   return async (folder, choices) => {
-    const others = all
-      .map(({ connection }) => connection)
-      .filter(({ name }) => name !== incident.state.connection);
-    for (const { id } of await connectionsOfHosts(
-      folder,
-      reach,
-      others.filter(({ id }) => !ofHosts.has(id)),
-    ))
-      ofHosts.add(id);
-    const own = all.filter(({ connection }) => !others.includes(connection) || ofHosts.has(connection.id));
-    const examined = await examine(folder, { ...choices, observed: own.map((it) => factsOf(it, options)) });
-    for (const observer of own) {
-      if (examined.ok) reportLoss(observer, examined.value.context, options);
-      if (examined.ok) endLoss(observer, examined.value.context, options);
+    const unmatched = all.filter((it) => !ofHosts.has(it));
+    for (const observer of reach ? await observersOfHosts(unmatched, reach, folder) : [])
+      ofHosts.add(observer);
+    const own = all
+      .filter((it) => ofHosts.has(it) || it.connection.name === options.connection)
+      .map((observer) => {
+        const serverList = ofHosts.has(observer) ? [] : observer.record.read().serverList;
+        return { observer, facts: { ...factsOf(observer, options), serverList, areFilesSupplied: !reach } };
+      });
+    const examined = await examine(folder, { ...choices, observed: own.map(({ facts }) => facts) });
+    for (const { observer, facts } of own) {
+      if (examined.ok && isAboutServers(facts, examined.value.ensemble.servers)) {
+        reportLoss(observer, examined.value.context, options);
+        endLoss(observer, examined.value.context, options);
+      }
       const { problem } = observer.record;
       if (problem !== null) notify(monitoringMessages.recordUnusable({ problem }));
     }
@@ -63,39 +88,59 @@ export async function withObservations(examine: Examine, options: Options): Prom
   };
 }
 
-async function readObservers({ incident, notify }: Options): Promise<readonly Observer[]> {
-  const home = dirname(dirname(incident.folder));
+/** Describes the losses that the connections of these collected hosts report. */
+export async function reportedLosses(
+  options: Pick<Options, 'home' | 'notify'>,
+  reach: Reach,
+  folder: string,
+): Promise<readonly DisplayText[]> {
+  const losing = (await readObservers(options)).filter(
+    (it) => it.record.read().loss?.report.isRestore === false,
+  );
+  return (await observersOfHosts(losing, reach, folder)).flatMap(({ connection: { name }, record }) => {
+    const before = record.read().loss?.before;
+    return before === undefined
+      ? []
+      : monitoringMessages.lossOfConnection({ name, time: timestampText(before.atMs), count: before.znodes });
+  });
+}
+
+async function readObservers({
+  home,
+  notify,
+}: Pick<Options, 'home' | 'notify'>): Promise<readonly Observer[]> {
   const saved = new ConnectionStore(join(home, 'connections.json')).all();
   if (!saved.ok) notify(monitoringMessages.recordUnusable({ problem: saved.error.what }));
   const observers = (saved.ok ? saved.value : []).map(async (connection) => {
     const record = await ObservationRecord.open(home, connection);
-    const { latest, addresses } = record.read();
-    return addresses.length > 0 || record.isUnreadable ? { connection, record, latest } : [];
+    const { latest, earlier, identity } = record.read();
+    const seen = [...earlier, ...(latest === null ? [] : [latest])];
+    return identity.addresses.length > 0 || record.isUnreadable ? { connection, record, seen } : [];
   });
   return (await Promise.all(observers)).flat();
 }
 
 /** A connection that only may lead to these servers is left out, because its zxid would mean nothing on others. */
-async function connectionsOfHosts(
+async function observersOfHosts(
+  observers: readonly Observer[],
+  { hosts, runner }: Reach,
   folder: string,
-  reach: Options['reach'],
-  connections: readonly ConnectionView[],
-): Promise<readonly ConnectionView[]> {
-  if (reach === null || connections.length === 0) return [];
+): Promise<readonly Observer[]> {
+  if (observers.length === 0) return [];
+  const connections = observers.map(({ connection }) => connection);
   const matches = await Promise.all(
-    reach.hosts.map((host) =>
-      connectionsOf({ host, collection: join(folder, host.name) }, connections, reach.runner),
-    ),
+    hosts.map((host) => connectionsOf({ host, collection: join(folder, host.name) }, connections, runner)),
   );
-  return connections.filter((it) => matches.some(({ certain }) => certain.includes(it)));
+  return observers.filter(({ connection }) => matches.some(({ certain }) => certain.includes(connection)));
 }
 
 /** The decisions of the incident have dealt with everything that was served before it installed other data. */
-const isReplaced = ({ atMs }: Observation, { progress }: Incident) =>
-  atMs <= (progress.value.restoredAtMs ?? 0);
+const isReplaced = ({ atMs }: Observation, incident: Incident | null) =>
+  atMs <= (incident?.progress.value.restoredAtMs ?? 0);
 
-function signOf({ atMs, zxid, znodes, sample }: Observation, source: string, isLost: boolean): ReachedZxid {
-  const [newest] = sample.filter(({ mzxid }) => mzxid > 0).sort((a, b) => b.mzxid - a.mzxid);
+function signOf(observation: Observation, source: string, isLost: boolean): ReachedZxid {
+  const { atMs, zxid, znodes } = observation;
+  const newest = newestZnode(observation);
   const stamp = newest ? { zxid: newest.mzxid, timeMs: newest.mtimeMs } : null;
   return {
     kind: 'connection',
@@ -109,59 +154,62 @@ function signOf({ atMs, zxid, znodes, sample }: Observation, source: string, isL
 }
 
 function factsOf(
-  { connection: { name }, record, latest }: Observer,
-  { incident, reach }: Options,
-): ConnectionFacts {
-  const { loss, accepted, listedHosts } = record.read();
-  const isOpen = (it: Observation | null | undefined): it is Observation =>
-    Boolean(it && !isReplaced(it, incident) && it.atMs > (accepted?.before.atMs ?? 0));
+  { connection: { name }, record, seen }: Observer,
+  { incident }: Options,
+): Pick<ConnectionFacts, 'signs' | 'accepted'> {
+  const { loss, accepted } = record.read();
+  const isOpen = (it: Observation) => !isReplaced(it, incident) && it.atMs > (accepted?.before.atMs ?? 0);
   // The verdict names a loss that was accepted during this incident, but not the losses of earlier ones.
-  const named = accepted !== null && accepted.atMs >= incident.state.createdAtMs ? [accepted.before] : [];
+  const named = accepted && incident && accepted.atMs >= incident.state.createdAtMs ? [accepted.before] : [];
   const lost = loss?.before;
   return {
     signs: [
       ...named.map((it) => ({ ...signOf(it, name, true), isAccepted: true })),
-      ...(isOpen(lost) ? [signOf(lost, name, true)] : []),
-      ...(isOpen(latest) && latest.atMs !== lost?.atMs ? [signOf(latest, name, false)] : []),
+      ...(lost && isOpen(lost) ? [signOf(lost, name, true)] : []),
+      ...seen.filter((it) => isOpen(it) && it.atMs !== lost?.atMs).map((it) => signOf(it, name, false)),
     ].filter(({ zxid, served }) => zxid > 0 || served?.isLost),
     accepted: accepted && { zxid: Number(accepted.before.zxid), atMs: accepted.foundAtMs },
-    listedHosts: reach === null ? listedHosts : null,
   };
 }
 
 /** The connection reports a loss that the files have shown, until a person accepts it here or there. */
-function reportLoss({ record, latest }: Observer, situation: RepairSituation, { isDryRun }: Options): void {
+function reportLoss({ record, seen }: Observer, situation: RepairSituation, { isDryRun }: Options): void {
   const older = olderDataLoss(situation);
   if (older === undefined) return;
   const isAccepted = older.isAccepted && !isDryRun;
   const isLacking = ({ atMs }: Observation) => older.observedAtMs.includes(atMs);
   // Stopped servers have served nothing older, and their volume may only need to be mounted.
   const isEvident = isAccepted || situation.members.some(isServing);
-  if (latest !== null && isLacking(latest) && isEvident && record.read().loss === null) {
-    const before = { atMs: latest.atMs, znodes: latest.znodes };
-    const found = {
-      measure: 'history',
-      from: latest.zxid,
-      to: servedNow(situation)?.zxid ?? hex(0),
-    } as const;
+  const lacking = seen.findLast(isLacking);
+  if (lacking !== undefined && isEvident && record.read().loss === null) {
+    const now = servedNow(situation);
+    const found = { measure: 'history', from: lacking.zxid, to: now?.zxid ?? hex(0) } as const;
+    const before = { atMs: lacking.atMs, znodes: lacking.znodes };
     record.addLoss(
-      { report: { ...found, atMs: Date.now(), isRestore: false, before }, before: latest },
-      null,
+      { report: { ...found, atMs: Date.now(), isRestore: false, before }, before: lacking },
+      now,
     );
   }
   const { loss } = record.read();
   if (isAccepted && loss !== null && isLacking(loss.before)) record.acceptLoss();
 }
 
-/** Verified data ends a loss that was compared with it, and what was observed before the incident's own restore. */
+/**
+ * Verified data ends a loss that was compared with it. It also replaces the compared observations, because it either
+ * has their transactions or lacks them by a decision.
+ */
 function endLoss({ record }: Observer, situation: RepairSituation, { incident, isDryRun }: Options): void {
   if (isDryRun || verificationFailures(situation).length > 0) return;
-  const { loss, latest } = record.read();
-  const wasCompared = ({ atMs }: Observation) =>
-    situation.members.some(({ reached }) => reached?.some((it) => it.served?.isLost && it.atMs === atMs));
-  if (loss !== null && (wasCompared(loss.before) || isReplaced(loss.before, incident)))
-    record.update({ loss: null });
-  if (latest !== null && isReplaced(latest, incident)) record.update({ latest: servedNow(situation) });
+  const { loss, latest, earlier } = record.read();
+  const isSettled = (observation: Observation) =>
+    isReplaced(observation, incident) ||
+    situation.members.some(({ reached }) => reached?.some((it) => it.served && it.atMs === observation.atMs));
+  if (loss !== null && isSettled(loss.before)) record.update({ loss: null });
+  if (earlier.some(isSettled)) record.update({ earlier: earlier.filter((it) => !isSettled(it)) });
+  const isGivenUp = (it: Observation) =>
+    isReplaced(it, incident) || includesIndex(situation.givenUp, Number(it.zxid));
+  if (latest !== null && isSettled(latest) && isGivenUp(latest))
+    record.update({ latest: servedNow(situation) });
 }
 
 /** As in `srvr`, the root counts twice. */

@@ -3,20 +3,26 @@
  * compares with it. A record belongs to the servers and not to a connection, so an edit neither clears nor moves it.
  */
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
-import type { ConnectionSettings } from '#api/remote/connections.ts';
+import { epochOf } from '#api/history/log-ranges.ts';
+import type { ConnectionView } from '#api/remote/connections.ts';
 import { dataLoss } from '#api/remote/remote-status.ts';
-import { parseServers } from '#base/connect-string.ts';
-import { isLoopback } from '#base/loopback.ts';
 import { makeFolder } from '#control/supervisor/make-folder.ts';
 import { readJson } from '#control/supervisor/read-json.ts';
 import { writeJson } from '#control/supervisor/write-json.ts';
 import { errorText } from '#i18n/error.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { remoteMessages } from '#i18n/messages/remote.en.ts';
-import { lookUpHere } from '../hosts/look-up.ts';
+import {
+  areSameServers,
+  identityOf,
+  mergeIdentities,
+  noIdentity,
+  type ServerIdentity,
+  serverIdentity,
+} from './server-identity.ts';
 
 /** The fields of a Stat that never go back within one history. */
 const sampledZnode = z.object({
@@ -46,59 +52,73 @@ export type Observation = z.infer<typeof observation>;
 
 const content = z.object({
   format: z.literal(1),
-  /** The spellings of each server's client address. */
-  addresses: z.array(z.array(z.string())).readonly(),
-  /** The hosts in the ensemble's server list. */
-  listedHosts: z.array(z.string()).readonly(),
+  identity: serverIdentity,
+  /** The quorum addresses in the ensemble's server list, as `HOST:PORT`. Empty if the list is unknown. */
+  serverList: z.array(z.string()).readonly(),
   latest: observation.nullable(),
+  /** The last observation of each earlier epoch, because a later zxid does not show that its transactions were kept. */
+  earlier: z.array(observation).readonly(),
   /** The loss that nobody has accepted, with the last observation before it. */
   loss: z.object({ report: dataLoss, before: observation }).nullable(),
   /** The last loss that a person has accepted, the time at which it was found, and the time of that decision. */
   accepted: z.object({ before: observation, foundAtMs: z.number(), atMs: z.number() }).nullable(),
 });
-export type Observed = z.infer<typeof content>;
-type Addresses = Observed['addresses'];
+type Observed = z.infer<typeof content>;
 
 const nothing: Observed = {
   format: 1,
-  addresses: [],
-  listedHosts: [],
+  identity: noIdentity,
+  serverList: [],
   latest: null,
+  earlier: [],
   loss: null,
   accepted: null,
 };
 
+const earlierEpochsMax = 16;
+/** An open console polls several times a second, and each write needs an `fsync`. */
+const writeDelayMs = 1_000;
+
+/** The sampled znode that was changed last. */
+export const newestZnode = ({ sample }: Observation): SampledZnode | undefined =>
+  sample.filter(({ mzxid }) => mzxid > 0).sort((a, b) => b.mzxid - a.mzxid)[0];
+
+/** Returns the first readable record in the folder that passes the test. */
+function findRecord(folder: string, test: (stored: Observed, file: string) => boolean): string | undefined {
+  return (existsSync(folder) ? readdirSync(folder).sort() : [])
+    .filter((name) => name.endsWith('.json'))
+    .map((name) => join(folder, name))
+    .find((file) => {
+      const stored = readJson(file, content);
+      return stored.ok && stored.value !== null && test(stored.value, file);
+    });
+}
+
 export class ObservationRecord {
-  readonly #file: string | null;
-  readonly #addresses: Addresses;
+  #file: string | null;
+  readonly #identity: ServerIdentity;
   #value = nothing;
+  #unsaved: { readonly latest: Observation; readonly timer: NodeJS.Timeout } | null = null;
   #readProblem: DisplayText | null = null;
   #writeProblem: DisplayText | null = null;
 
   /** Without a file, the record lasts only as long as this object. */
-  constructor(file: string | null = null, addresses: Addresses = []) {
+  constructor(file: string | null = null, identity = noIdentity) {
     this.#file = file;
-    this.#addresses = addresses;
+    this.#identity = identity;
   }
 
   /** Finds the record of a connection's servers in Muster's home. Its file is created by the first change. */
   static async open(
     home: string,
-    connection: Pick<ConnectionSettings, 'servers' | 'ssh'>,
+    connection: Pick<ConnectionView, 'id' | 'servers' | 'ssh'>,
   ): Promise<ObservationRecord> {
     const folder = join(home, 'observations');
-    const addresses = await addressesOf(connection);
-    const key = addresses.map(([spelled]) => spelled).sort();
-    const own = join(folder, `${createHash('sha256').update(key.join()).digest('hex').slice(0, 16)}.json`);
-    const names = existsSync(own) || !existsSync(folder) ? [] : readdirSync(folder).sort();
-    const shared = names
-      .filter((name) => name.endsWith('.json'))
-      .map((name) => join(folder, name))
-      .find((file) => {
-        const stored = readJson(file, content);
-        return stored.ok && stored.value !== null && areSameServers(addresses, stored.value.addresses);
-      });
-    return new ObservationRecord(shared ?? own, addresses);
+    const identity = await identityOf(connection);
+    const key = [...identity.tunnels, ...identity.addresses.map(([spelled]) => spelled).sort()].join();
+    const own = join(folder, `${createHash('sha256').update(key).digest('hex').slice(0, 16)}.json`);
+    const found = existsSync(own) ? own : findRecord(folder, (it) => areSameServers(identity, it.identity));
+    return new ObservationRecord(found ?? own, identity);
   }
 
   /** Why the file cannot be read or written. A loss could then go unreported. */
@@ -112,18 +132,23 @@ export class ObservationRecord {
 
   /** The file is read on every call, because other processes also write it. */
   read(): Observed {
-    if (this.#file === null || this.#writeProblem !== null) return this.#value;
-    const stored = readJson(this.#file, content);
-    if (stored.ok) this.#value = stored.value ?? nothing;
-    this.#readProblem = stored.ok ? null : stored.error.what;
-    return this.#value;
+    if (this.#file !== null && this.#writeProblem === null) {
+      const stored = readJson(this.#file, content);
+      if (stored.ok) this.#value = stored.value ?? nothing;
+      this.#readProblem = stored.ok ? null : stored.error.what;
+    }
+    const latest = this.#unsaved?.latest;
+    return latest && latest.atMs >= (this.#value.latest?.atMs ?? 0)
+      ? { ...this.#value, latest }
+      : this.#value;
   }
 
   /** An unreadable file is not replaced, because it may hold a loss. */
   update(changes: Partial<Observed>): void {
     const stored = this.read();
-    const added = this.#addresses.filter((it) => !isAmong(it, stored.addresses));
-    this.#value = { ...stored, ...changes, addresses: [...stored.addresses, ...added] };
+    clearTimeout(this.#unsaved?.timer);
+    this.#unsaved = null;
+    this.#value = { ...stored, ...changes, identity: mergeIdentities(stored.identity, this.#identity) };
     if (this.#file === null || this.#readProblem !== null) return;
     try {
       makeFolder(dirname(this.#file));
@@ -132,6 +157,44 @@ export class ObservationRecord {
     } catch (failure) {
       this.#writeProblem = remoteMessages.writeFailed({ file: this.#file, problem: errorText(failure) });
     }
+  }
+
+  /** Saves an observation that continues the last one. Within an epoch, the write is delayed. */
+  advance(latest: Observation): void {
+    const { latest: last, earlier } = this.read();
+    if (last === null) this.update({ latest });
+    else if (epochOf(Number(last.zxid)) === epochOf(Number(latest.zxid)))
+      this.#unsaved = { latest, timer: this.#unsaved?.timer ?? setTimeout(() => this.flush(), writeDelayMs) };
+    else {
+      const sample = [newestZnode(last) ?? []].flat();
+      this.update({ latest, earlier: [...earlier, { ...last, sample }].slice(-earlierEpochsMax) });
+    }
+  }
+
+  flush(): void {
+    if (this.#unsaved !== null) this.update({});
+  }
+
+  /**
+   * An edit can name the same ensemble by addresses that have nothing in common with the old ones. Its server list then
+   * leads back to the earlier record of that connection. Returns whether that record has replaced this one.
+   */
+  followServerList(serverList: readonly string[]): boolean {
+    const [own, { serverList: known, loss }] = [this.#file, this.read()];
+    if (own === null || serverList.length === 0 || known.length > 0 || loss !== null) return false;
+    const found = findRecord(
+      dirname(own),
+      (it, file) =>
+        file !== own &&
+        String(it.serverList) === String(serverList) &&
+        it.identity.connections.some((id) => this.#identity.connections.includes(id)),
+    );
+    if (found === undefined) return false;
+    this.flush();
+    this.#file = found;
+    this.update({});
+    if (this.problem === null) rmSync(own, { force: true });
+    return true;
   }
 
   /** The first loss stays, because the data before it is the most complete. A restore by Muster hides no later loss. */
@@ -146,33 +209,8 @@ export class ObservationRecord {
     if (loss === null) return;
     this.update({
       loss: null,
+      earlier: [],
       accepted: { before: loss.before, foundAtMs: loss.report.atMs, atMs: Date.now() },
     });
   }
-}
-
-/** The first spelling is that of the connection string. Behind a tunnel, this computer cannot resolve a name. */
-async function addressesOf({ servers, ssh }: Pick<ConnectionSettings, 'servers' | 'ssh'>) {
-  const parsed = parseServers(servers.replace(/\/.*/, ''));
-  if (!parsed.ok || servers.includes('://')) return [[servers]];
-  return Promise.all(
-    parsed.value.map(async ({ host, port }) => {
-      const hosts = [host.toLowerCase(), ...(ssh ? [] : await lookUpHere(host))];
-      // A loopback address names another computer at the end of each tunnel.
-      const spellings = hosts.map((it) => (isLocalhost(it) ? `${ssh ?? ''}/localhost` : it));
-      return [...new Set(spellings)].map((it) => `${it}:${port}`);
-    }),
-  );
-}
-
-/** The other addresses of 127.0.0.0/8 can each have a server of their own. */
-const isLocalhost = (host: string) => host === '127.0.0.1' || (isLoopback(host) && !host.startsWith('127.'));
-
-const isAmong = (spellings: readonly string[], addresses: Addresses) =>
-  addresses.some((other) => other.some((it) => spellings.includes(it)));
-
-/** A connection may name only some of the servers, and an edit may replace one. */
-function areSameServers(a: Addresses, b: Addresses): boolean {
-  const shared = a.filter((it) => isAmong(it, b)).length;
-  return shared > 0 && 2 * shared >= Math.min(a.length, b.length);
 }

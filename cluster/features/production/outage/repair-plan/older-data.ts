@@ -55,6 +55,7 @@ function laterSigns(situation: RepairSituation): readonly Sign[] {
   const leader = members.find((it) => it.isLeader && !isUnknown(it));
   // A leader has every committed transaction. Without one, any server may be the only one that has it.
   const mayBeElsewhere = leader === undefined && members.some(isUnknown);
+  const leaderZxid = members.find(({ isLeader }) => isLeader)?.memoryZxid ?? Number.POSITIVE_INFINITY;
   const explained = explainedZxid(situation);
   // No leader truncates a transaction that was served, so a later epoch does not explain it.
   const files = {
@@ -66,7 +67,7 @@ function laterSigns(situation: RepairSituation): readonly Sign[] {
     givenUp.length > 0 || (leader !== undefined && member !== leader && epochOf(zxid) === epochOf(explained));
   return members
     .flatMap((member) => (member.reached ?? []).map((it) => ({ ...it, member })))
-    .filter(({ served }) => !mayBeElsewhere || served?.isLost)
+    .filter(({ zxid, served }) => !mayBeElsewhere || (served && (served.isLost || zxid > leaderZxid)))
     .filter(({ zxid, atMs, served }) =>
       served === undefined
         ? zxid > explained && zxid % epochZxids !== 0

@@ -40,6 +40,7 @@ export class RegressionDetector {
   /** This process has seen the ensemble serve, and has since found a majority not running. */
   #wasDown = false;
   #hasObserved = false;
+  #hasSeenLeader = false;
   /** The data may have been replaced since the last observation, and no sample has been compared yet. */
   #isInterrupted = true;
   #nextSample = { atMs: 0, retryAtMs: 0, znodes: 0 };
@@ -55,13 +56,27 @@ export class RegressionDetector {
     if (ownServers(servers).every((server) => servingStats(server) === null)) this.#isInterrupted = true;
     const last = this.record.read().latest;
     const now = leaderPosition(servers, last);
-    if (now === null) return;
+    this.#hasSeenLeader ||= leaderOf(servers) !== null;
+    if (now === null) {
+      if (!this.#hasSeenLeader && !this.#isInterrupted && last !== null) this.#followFollowers(servers, last);
+      return;
+    }
     if (last === null || epochOf(now) !== epochOf(last)) this.#isInterrupted = true;
     const found = last && (lowerZxid(last, now) ?? lostTransactions(servers, { last, now }));
     // The observation before an interruption stays until its sample has been compared.
     if (found === null && this.#isInterrupted && last?.sample.length) return;
     const next = { ...now, sample: last?.sample ?? [] };
     this.#observe(last, next, last && (found ?? this.#lostZnodes(last, next)));
+  }
+
+  /** The connection omits the leader. A follower can lag, so its zxid counts only if it is later in the same epoch. */
+  #followFollowers(servers: readonly PolledServer[], last: Observation): void {
+    const [newest] = ownServers(servers)
+      .flatMap((server) => servingStats(server) ?? [])
+      .sort((a, b) => Number(b.zxid) - Number(a.zxid));
+    if (newest === undefined || Number(newest.zxid) <= Number(last.zxid)) return;
+    if (epochOf(newest) > epochOf(last)) this.#isInterrupted = true;
+    else this.record.advance({ ...last, atMs: Date.now(), zxid: newest.zxid, znodes: newest.znodes });
   }
 
   /** Compares the sample and takes another: after an interruption, when the tree has grown, and at an interval. */
@@ -80,6 +95,8 @@ export class RegressionDetector {
     // The Stats of ClickHouse Keeper are not known to follow the same rules.
     if (server === undefined || stats?.product !== 'zookeeper' || nowMs < next.retryAtMs) return;
     if (!this.#isInterrupted && nowMs < next.atMs && stats.znodes <= next.znodes) return;
+    const serverList = membership?.servers.map(({ quorumAddress }) => quorumAddress).sort() ?? [];
+    if (this.record.followServerList(serverList)) this.#hasObserved = false;
     const last = this.record.read().latest;
     const read = await readSample(this.#target, server.address, last?.sample ?? []);
     if (read === null) {
@@ -87,7 +104,6 @@ export class RegressionDetector {
       return;
     }
     const polled = leaderOf(servers) && (leaderPosition(servers, last) ?? last);
-    // A follower that has granted a session has every transaction that was committed before it.
     const position = polled ?? { atMs: Date.now(), zxid: read.zxid, znodes: stats.znodes, ephemerals: null };
     const now = { ...position, sample: read.sample };
     const replaced = last && !read.isContinued ? otherHistory(last, now) : null;
@@ -96,8 +112,7 @@ export class RegressionDetector {
     this.#isInterrupted = false;
     const znodes = Math.max(next.znodes, stats.znodes * sampling.growth);
     this.#nextSample = { atMs: nowMs + sampling.intervalMs, retryAtMs: 0, znodes };
-    const listedHosts = membership?.servers.flatMap(({ hosts }) => hosts.slice(0, 1)) ?? [];
-    this.record.update({ latest: now, listedHosts });
+    this.record.update({ latest: now, ...(serverList.length > 0 && { serverList }) });
   }
 
   #observe(last: Observation | null, now: Observation, found: Regression | null): void {
@@ -107,7 +122,7 @@ export class RegressionDetector {
     this.#hasObserved = true;
     this.#wasDown = false;
     if (last !== null && found !== null) this.#report(found, last, now);
-    else if (now.zxid !== last?.zxid) this.record.update({ latest: now });
+    else if (now.zxid !== last?.zxid) this.record.advance(now);
   }
 
   #report(found: Regression, before: Observation, now: Observation): void {
@@ -162,6 +177,8 @@ async function readSample(target: ConnectionTarget, address: string, earlier: Ob
   if (!opened.ok) return null;
   const client = opened.value;
   try {
+    // A follower can lag, and a local session does not wait for it.
+    if (!(await client.sync('/')).ok) return null;
     const isContinued = await continuesSample(client, earlier);
     const sample = await takeSample(client);
     const synced = await client.sync('/');

@@ -106,10 +106,12 @@ function* sessionFindings({
   const problem = refusal?.what ?? (session.kind === 'connecting' ? session.words : null);
   if (problem === null) return;
   const cause = refusal?.cause ?? causeOf(session);
+  // The servers grant the new sessions of the probes.
+  const isAheadOfServers = !refusal && cause === 'closed' && health.dataLoss !== undefined;
   const finding = {
     kind: 'noSession',
     what: messages.noSession({ problem }),
-    todo: refusalAdvice(cause),
+    todo: isAheadOfServers ? messages.noSessionAfterLoss : refusalAdvice(cause),
   } as const;
   // The user's own login affects no other client, and its remedy is in no runbook page.
   yield isLoginProblem(cause) ? { ...finding, impact: 'nothing', page: null } : { ...finding, impact };

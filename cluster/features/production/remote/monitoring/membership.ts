@@ -7,6 +7,8 @@ import type { PolledServer } from '../server-poller.ts';
 export interface ConfiguredServer {
   readonly id: number;
   readonly hosts: readonly string[];
+  /** The first quorum address, as `HOST:PORT`. */
+  readonly quorumAddress: string;
   /** Null if the configuration does not give it. */
   readonly clientPort: number | null;
   readonly isObserver: boolean;
@@ -25,8 +27,9 @@ export interface Membership {
 export function parseMembership(text: string): Membership | null {
   const servers = [...text.matchAll(/^([^=\n]+)=(.+)$/gm)]
     .flatMap(([, name = '', value = '']) => parseServerSetting(name, value.trim()) ?? [])
-    .map(({ id, hosts, client, isObserver }) => ({
+    .map(({ id, hosts, ports, client, isObserver }) => ({
       id,
+      quorumAddress: `${hosts[0]}:${ports[0]}`,
       hosts: client?.host ? [...hosts, withoutBrackets(client.host)] : hosts,
       clientPort: client?.port ?? null,
       isObserver,

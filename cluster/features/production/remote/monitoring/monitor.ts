@@ -182,6 +182,7 @@ export class EnsembleMonitor {
   async #sampleData(): Promise<void> {
     await this.regressions.sample(this.#identify());
     await this.regressions.classifying;
+    this.lanes.followLoss(this.regressions.record.read().loss?.report ?? null);
   }
 
   #identify(): IdentifiedEnsemble {

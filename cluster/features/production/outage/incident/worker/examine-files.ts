@@ -5,7 +5,7 @@ import type { Outcome } from '#api/errors.ts';
 import { fail, ok } from '#base/result.ts';
 import { apiFailure } from '#control/console-server/failures.ts';
 import { examinePaths } from '#features/production/outage/diagnosis/worker/diagnose.ts';
-import { withObservations } from '#features/production/outage/incident/connection-observations.ts';
+import { withIncidentObservations } from '#features/production/outage/incident/connection-observations.ts';
 import { findEmptiness } from '#features/production/outage/incident/empty-evidence.ts';
 import { decisionsOf, saveExamination } from '#features/production/outage/incident/examination.ts';
 import type { Incident } from '#features/production/outage/incident/incident-folder.ts';
@@ -27,7 +27,7 @@ export async function examineFiles(
   progress.update({ activity: messages.reading });
   if (isNext) leavePlan(incident);
   const { state } = incident;
-  const examine = await withObservations(
+  const examine = await withIncidentObservations(
     (path, choices) =>
       examinePaths([path], {
         ...choices,

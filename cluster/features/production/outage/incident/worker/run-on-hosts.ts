@@ -11,7 +11,7 @@ import type { CommandResult } from '#features/production/outage/hosts/host.ts';
 import { ProgramRunner } from '#features/production/outage/hosts/program-runner.ts';
 import { collectForStart } from '#features/production/outage/incident/collect-for-start.ts';
 import { withCollectedZxids } from '#features/production/outage/incident/collected-zxids.ts';
-import { withObservations } from '#features/production/outage/incident/connection-observations.ts';
+import { withIncidentObservations } from '#features/production/outage/incident/connection-observations.ts';
 import { leftoverFolderOf, withLeftovers } from '#features/production/outage/incident/judge-leftovers.ts';
 import { localEnsembleOf } from '#features/production/outage/incident/local-ensemble.ts';
 import { withBackupOffer, withdrawBackupOffer } from '#features/production/outage/incident/offer-backup.ts';
@@ -62,7 +62,7 @@ export function recoverSources(
     const withZxids = withCollectedZxids(withBackups, offer);
     // The user of a local ensemble resets and restores it on purpose.
     if (localEnsembleOf(sources) !== null) return ok(await runOnHosts(session, entered, withZxids));
-    const observing = await withObservations(withZxids, {
+    const observing = await withIncidentObservations(withZxids, {
       ...session,
       reach: { hosts: entered.hosts, runner: new ProgramRunner(hostOptions(session, sudo)) },
       notify: (text) => showNotice(session, text),
