@@ -86,6 +86,18 @@ describe.each([false, true])('the last writes of a leader (rejoined: %s)', (hasR
     expect(String(plan?.summary)).toMatch(new RegExp(`lacks writes that zk-3 has.*${reason}`));
   });
 
+  it.each([
+    ['a connection has seen them', {}, true],
+    ['only a connection of another ensemble has seen their zxid', { serverList: ['other:2888'] }, false],
+  ])('are in doubt or not if %s', async (_name, facts, isChoice) => {
+    const served = { znodes: 8, stamp: null, isLost: false };
+    const sign = { kind: 'connection', zxid: first + 3, atMs: 2_500, source: 'orders', served } as const;
+    const signs = [{ ...sign, isResynchronized: false }];
+    const observed = [{ signs, accepted: null, serverList: [], areFilesSupplied: false, ...facts }];
+    const { plan } = await diagnoseFiles(evidenceOf({}, hasRejoined), { observed });
+    expect(plan?.choices?.map(({ kind }) => kind) ?? []).toEqual(isChoice ? ['import', 'discard'] : []);
+  });
+
   it.each<[string, Outage]>([
     ['a burst', {}],
     ['the queue of a suspended leader', { tail: tailAt(2_000, 60_000, 60_001), successorMs: 30_000 }],

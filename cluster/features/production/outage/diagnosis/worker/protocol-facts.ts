@@ -5,6 +5,7 @@ import type { Participant } from '#features/production/outage/diagnosis/servers/
 import { hasResponded, statusOf } from '#features/production/outage/diagnosis/servers/queries.ts';
 import { collected, skipsFsync } from '#features/production/outage/diagnosis/servers/running-state.ts';
 import { signOf } from '#features/production/outage/diagnosis/servers/signs.ts';
+import { servedZxids } from '#features/production/outage/diagnosis/situation/observed-signs.ts';
 import type { DecisionOptions } from '#features/production/outage/diagnosis/situation/plan-context.ts';
 import {
   leaderTimeoutOf,
@@ -71,7 +72,11 @@ export function protocolFactsOf(
     observations.flatMap(({ values }) => values['seenZxid'] ?? []),
   );
   return {
-    seen: [...served.flatMap((it) => it?.zxid ?? []), ...new Set(refused.map(Number))],
+    seen: [
+      ...served.flatMap((it) => it?.zxid ?? []),
+      ...new Set(refused.map(Number)),
+      ...servedZxids(options.observed ?? [], servers),
+    ],
     doubted: options.doubted ?? [],
     servers: current.flatMap(({ server, copy }) => (server ? serverFacts(server, copy, options) : [])),
   };
