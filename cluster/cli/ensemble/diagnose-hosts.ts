@@ -9,6 +9,8 @@ import { collectHosts, type HostFailure } from '#features/production/outage/host
 import type { Host, HostOptions } from '#features/production/outage/hosts/host.ts';
 import { openHosts } from '#features/production/outage/hosts/open-hosts.ts';
 import { otherServers } from '#features/production/outage/hosts/other-servers.ts';
+import { ProgramRunner } from '#features/production/outage/hosts/program-runner.ts';
+import type { Reach } from '#features/production/outage/incident/connection-observations.ts';
 import { confirm, isInteractive } from '../shared/confirm.ts';
 import { type CliFailure, exitCodes, printError, showStatus, toCliFailure } from '../shared/outcome.ts';
 import { stopSignals } from '../shared/stop-signals.ts';
@@ -28,7 +30,8 @@ export interface HostsDiagnosis {
   readonly collection?: ReturnType<typeof describeCollection>;
 }
 
-type Diagnose = (folder: string) => Promise<Result<OutageDiagnosis, CliFailure>>;
+/** It is called before the first collection, and returns the function that diagnoses each. */
+type Prepare = (reach: Reach) => Promise<(folder: string) => Promise<Result<OutageDiagnosis, CliFailure>>>;
 
 const interrupted: CliFailure = {
   exit: exitCodes.refused,
@@ -53,6 +56,11 @@ function hostOptions({ sudo, yes, onProgress }: SourceOptions, signal: AbortSign
     onNotice: (text) => printError(String(text)),
   };
 }
+
+export const reachOf = (hosts: readonly Host[], options: SourceOptions, signal: AbortSignal): Reach => ({
+  hosts,
+  runner: new ProgramRunner(hostOptions(options, signal)),
+});
 
 /** Releases the hosts afterwards, also after a signal. */
 export async function withHosts<Value>(
@@ -80,17 +88,18 @@ export async function withHosts<Value>(
   }
 }
 
-export const diagnoseHosts = (sources: readonly string[], options: SourceOptions, diagnose: Diagnose) =>
-  withHosts(sources, options, (hosts, signal) => collectAndDiagnose({ hosts, signal }, options, diagnose));
+export const diagnoseHosts = (sources: readonly string[], options: SourceOptions, prepare: Prepare) =>
+  withHosts(sources, options, (hosts, signal) => collectAndDiagnose({ hosts, signal }, options, prepare));
 
 async function collectAndDiagnose(
   { hosts, signal }: { readonly hosts: readonly Host[]; readonly signal: AbortSignal },
   options: SourceOptions,
-  diagnose: Diagnose,
+  prepare: Prepare,
 ): Promise<Result<HostsDiagnosis, CliFailure>> {
   const created = await tryFileOperation(createFolder);
   if (!created.ok) return fail(toCliFailure(created.error));
   const folder = created.value;
+  const diagnose = await prepare(reachOf(hosts, options, signal));
   async function observe(withData: boolean): Promise<Result<HostsDiagnosis, CliFailure>> {
     const failures = await collectHosts(hosts, { folder, withData, earlier: [], without: options.without });
     if (signal.aborted) return fail(interrupted);

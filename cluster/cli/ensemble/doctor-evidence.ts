@@ -10,6 +10,7 @@ import type { OutageDiagnosis } from '#api/outage/outage-diagnosis.ts';
 import type { RemoteStatus } from '#api/remote/remote-status.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { sizeText } from '#base/size-text.ts';
+import { hostContext, stateFolder } from '#control/console-server/state-folder.ts';
 import { tryFileOperation } from '#control/jobs/file-errors.ts';
 import { withRemoval } from '#control/jobs/temporary-folder.ts';
 import type { StatusResponse } from '#features/production/outage/diagnosis/input/evidence.ts';
@@ -18,12 +19,17 @@ import { diagnosisMarkdown } from '#features/production/outage/diagnosis/report/
 import {
   type DiagnosisOptions,
   diagnosePaths,
+  examinePaths,
 } from '#features/production/outage/diagnosis/worker/diagnose.ts';
+import {
+  type Reach,
+  withObservations,
+} from '#features/production/outage/incident/connection-observations.ts';
 import { isInFolder } from '#features/shared/tree-files/in-folder.ts';
 import { configuredDirectories } from '#zookeeper-files/input/configured-directories.ts';
 import { standardInput } from '#zookeeper-files/input/input-files.ts';
 import { showFileProgress } from '../shared/file-progress.ts';
-import { type CliFailure, showStatus, toCliFailure, usageFailure } from '../shared/outcome.ts';
+import { type CliFailure, printError, showStatus, toCliFailure, usageFailure } from '../shared/outcome.ts';
 
 export interface ReportOptions {
   readonly report?: string;
@@ -43,31 +49,57 @@ export type PlanChoices = Pick<
   | 'previous'
 >;
 
-/** `remote` adds what the servers of a connection have just answered. */
-export async function diagnoseFiles(
-  paths: readonly string[],
-  remote: RemoteStatus | null,
-  choices: PlanChoices,
-): Promise<Result<OutageDiagnosis, CliFailure>> {
-  if (paths.includes(standardInput) && process.stdin.isTTY)
-    return fail(
-      usageFailure('Standard input is a terminal.', 'Pipe a log into the command, or name a file.'),
-    );
-  const temporaryFolder = join(tmpdir(), `muster-${randomUUID()}`);
-  const diagnosis = await withRemoval(temporaryFolder, () =>
-    diagnosePaths(paths, {
-      ...choices,
-      temporaryFolder,
-      responses: (remote?.servers ?? []).flatMap(({ address, state }) => {
-        if (state.kind === 'answered') return [response(address, state.mode, Number(state.zxid))];
-        return state.kind === 'notServing' ? [response(address, null, null)] : [];
+interface Input {
+  readonly files: readonly string[];
+  /** What the servers of a connection have just answered. */
+  readonly remote: RemoteStatus | null;
+  /** The hosts that are collected. */
+  readonly reach: Reach | null;
+}
+
+/** Returns the function that diagnoses the files, together with the folder of a collection. */
+export async function prepareDiagnosis(
+  { files, remote, reach }: Input,
+  options: PlanChoices & { readonly connection?: string | undefined },
+) {
+  const responses = (remote?.servers ?? []).flatMap(({ address, state }) => {
+    if (state.kind === 'answered') return [response(address, state.mode, Number(state.zxid))];
+    return state.kind === 'notServing' ? [response(address, null, null)] : [];
+  });
+  const examineFiles: Parameters<typeof withObservations>[0] = (folder, choices) => {
+    const temporaryFolder = join(tmpdir(), `muster-${randomUUID()}`);
+    return withRemoval(temporaryFolder, () =>
+      examinePaths(reach === null ? files : [folder, ...files], {
+        ...choices,
+        temporaryFolder,
+        responses,
+        onDataProgress: showFileProgress,
+        onProgress: ({ done, total }) =>
+          showStatus(`Reading: ${sizeText(done)}${total === 0 ? '' : ` of ${sizeText(total)}`}`),
       }),
-      onDataProgress: showFileProgress,
-      onProgress: ({ done, total }) =>
-        showStatus(`Reading: ${sizeText(done)}${total === 0 ? '' : ` of ${sizeText(total)}`}`),
-    }),
-  );
-  return diagnosis.ok ? diagnosis : fail(toCliFailure(diagnosis.error));
+    );
+  };
+  const { connection = null } = options;
+  // Files alone do not show to which connection they belong.
+  const examine =
+    reach === null && connection === null
+      ? examineFiles
+      : await withObservations(examineFiles, {
+          home: stateFolder(hostContext()),
+          connection,
+          incident: null,
+          isDryRun: true,
+          reach,
+          notify: (text) => printError(String(text)),
+        });
+  return async (folder = ''): Promise<Result<OutageDiagnosis, CliFailure>> => {
+    if (files.includes(standardInput) && process.stdin.isTTY)
+      return fail(
+        usageFailure('Standard input is a terminal.', 'Pipe a log into the command, or name a file.'),
+      );
+    const examined = await examine(folder, options);
+    return examined.ok ? ok(examined.value.diagnosis) : fail(toCliFailure(examined.error));
+  };
 }
 
 /** Diagnoses the servers that the ZooKeeper engine runs. Their data is read only if a repair needs it. */

@@ -10,10 +10,12 @@ import { type NextCommand, serviceText } from '../shared/service-text.ts';
 const recurringRisks = ['noAutopurge', 'releaseDefect', 'backup'];
 
 /** `target` has the arguments that name the servers again. */
-function nextCommand({ isSafe, servers }: RestartCheck, target: readonly string[]): NextCommand {
+function nextCommand({ isSafe, servers, risks }: RestartCheck, target: readonly string[]): NextCommand {
   const command = (name: string, ...more: string[]) =>
     ['muster', name, ...[...target, ...more].map((word) => quoteArgument(word))].join(' ');
   const obstacles = servers.flatMap((server) => server.obstacles);
+  if (risks.some(({ risk }) => risk === 'dataLoss'))
+    return { heading: 'To compare the data, run:', command: command('recover') };
   if (isSafe) return { heading: 'To restart them one at a time, run:', command: command('restart') };
   if (obstacles.some(({ needsRecovery }) => needsRecovery))
     return { heading: 'To repair the ensemble, run:', command: command('recover') };

@@ -18,7 +18,7 @@ import {
 } from '../shared/outcome.ts';
 import { progressPrinter } from '../shared/progress-printer.ts';
 import { selectConnection } from '../shared/select-connection.ts';
-import { type SourceOptions, withHosts } from './diagnose-hosts.ts';
+import { reachOf, type SourceOptions, withHosts } from './diagnose-hosts.ts';
 import { restartCheckText } from './doctor-hosts-text.ts';
 
 export async function printRestartCheck(
@@ -38,6 +38,7 @@ export async function printRestartCheck(
       const result = await catchFileErrors(() =>
         withTemporaryFolder((folder) =>
           checkHosts(hosts, {
+            runner: reachOf(hosts, options, signal).runner,
             folder: join(folder, 'evidence'),
             earlier: [],
             home,

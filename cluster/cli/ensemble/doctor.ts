@@ -269,16 +269,16 @@ async function diagnoseInput(
   remote: RemoteStatus | null,
   options: DoctorOptions,
 ): Promise<Result<HostsDiagnosis, CliFailure>> {
-  const { diagnoseFiles } = await import('./doctor-evidence.ts');
+  const { prepareDiagnosis } = await import('./doctor-evidence.ts');
   const [sources, files] = [paths.filter(isHostSource), paths.filter((path) => !isHostSource(path))];
   if (sources.length === 0) {
-    const diagnosis = await diagnoseFiles(files, remote, options);
+    const diagnosis = await (await prepareDiagnosis({ files, remote, reach: null }, options))();
     return diagnosis.ok ? ok({ diagnosis: diagnosis.value }) : diagnosis;
   }
   if (files.includes('-'))
     return fail(usageFailure('Standard input cannot be combined with servers.', 'Save it in a file.'));
   const { diagnoseHosts } = await import('./diagnose-hosts.ts');
-  return diagnoseHosts(sources, options, (folder) => diagnoseFiles([folder, ...files], remote, options));
+  return diagnoseHosts(sources, options, (reach) => prepareDiagnosis({ files, remote, reach }, options));
 }
 
 async function printDiagnosis(

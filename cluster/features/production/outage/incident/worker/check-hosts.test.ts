@@ -6,10 +6,16 @@ import { ok } from '#base/result.ts';
 import { judgeEndState } from '#features/production/outage/diagnosis/next-start/end-state.ts';
 import { diagnoseAt, writeEvidence } from '#features/production/outage/diagnosis/testing/outages.ts';
 import { examinePaths } from '#features/production/outage/diagnosis/worker/diagnose.ts';
-import type { Host } from '#features/production/outage/hosts/host.ts';
+import type { Host, HostOptions } from '#features/production/outage/hosts/host.ts';
+import { ProgramRunner } from '#features/production/outage/hosts/program-runner.ts';
 import { stepsWithoutFault } from '#features/production/outage/incident/next-steps.ts';
 import { readLastCheck } from '#features/production/outage/incident/restart/last-check.ts';
 import { type Files, soundFiles } from '#features/production/outage/incident/testing/sound-server.ts';
+import {
+  lossAfter,
+  observationAt,
+  savedConnection,
+} from '#features/production/outage/observed-data/testing/observations.ts';
 import type { StartCheck } from '#features/production/outage/start-inspection/inspect-start.ts';
 import { checkHosts } from './check-hosts.ts';
 
@@ -42,7 +48,10 @@ const expiresIn = (days: number) =>
   facts(`quorumCertificates=${certificate}`, `time=${new Date(expiryMs - days * 86_400_000).toISOString()}`);
 const corruptLog: Change = (files) => (files['data/version-2/log.100000001'] as Buffer).write('?', 4_000);
 
-async function check(change: Change, { changed = [1], named = [1, 2, 3], request = {} } = {}) {
+async function check(
+  change: Change,
+  { changed = [1], named = [1, 2, 3], request = {}, home = writeEvidence({}) } = {},
+) {
   const startChecks: (StartCheck | undefined)[] = [];
   const extents: (number | undefined)[] = [];
   const hosts = named.map((id) => {
@@ -57,7 +66,7 @@ async function check(change: Change, { changed = [1], named = [1, 2, 3], request
     };
     return { id: `ssh://${name}.example`, name, refusal: null, container: null, collect } as Host;
   });
-  const [home, folder, sources] = [writeEvidence({}), writeEvidence({}), hosts.map(({ id }) => id)];
+  const [folder, sources] = [writeEvidence({}), hosts.map(({ id }) => id)];
   const checked = await checkHosts(hosts, {
     home,
     folder,
@@ -91,6 +100,17 @@ it('finds a sound ensemble safe, shows its pending changes, and saves the result
     checkedAtMs,
   ]);
   expect(String(servers[0]?.pendingChanges)).toBe('`initLimit` changes from 10 to 20.');
+});
+
+it('reports first a loss of data that a connection of these hosts has found, until it is accepted', async () => {
+  const { home, record } = await savedConnection({ hosts: ['ssh://zk-1.example'] });
+  record.addLoss(lossAfter(observationAt('0x100000090')), null);
+  const runner = new ProgramRunner({ sudo: false, signal: new AbortController().signal } as HostOptions);
+  const risksOf = async () => (await check(facts(), { named: [1], home, request: { runner } })).risks;
+  const [first] = await risksOf();
+  expect(String(first?.what)).toMatch(/^The connection orders reports a loss of data.*358 znodes/);
+  record.acceptLoss();
+  expect((await risksOf()).map(({ risk }) => risk)).not.toContain('dataLoss');
 });
 
 it.each<[string, Change]>([

@@ -11,7 +11,9 @@ import { collected } from '#features/production/outage/diagnosis/servers/running
 import { examineCollections } from '#features/production/outage/diagnosis/worker/diagnose.ts';
 import { collectHosts, type HostFailure } from '#features/production/outage/hosts/collect-hosts.ts';
 import type { Host } from '#features/production/outage/hosts/host.ts';
+import type { ProgramRunner } from '#features/production/outage/hosts/program-runner.ts';
 import { recordZxids } from '#features/production/outage/incident/collected-zxids.ts';
+import { reportedLosses } from '#features/production/outage/incident/connection-observations.ts';
 import { processesOf } from '#features/production/outage/incident/restart/compare-processes.ts';
 import { saveCheck } from '#features/production/outage/incident/restart/last-check.ts';
 import { loggedRejections } from '#features/production/outage/incident/restart/logged-rejections.ts';
@@ -36,6 +38,8 @@ interface CheckRequest extends Credentials {
   readonly signal: AbortSignal;
   /** Whether the check may start a trial server. */
   readonly withTrial?: boolean | undefined;
+  /** With it, the risks include a loss of data that a saved connection of these hosts reports. */
+  readonly runner?: ProgramRunner;
   readonly operator: { report(text: DisplayText): void };
   readonly onProgress?: (text: DisplayText) => void;
 }
@@ -69,10 +73,20 @@ export async function checkHosts(hosts: readonly Host[], request: CheckRequest):
   if (finds(hasDataProblem) || finds(needsHistory)) result = await checkOnce(hosts, request);
   if (!result.ok || request.signal.aborted) return result;
   recordZxids(result.value.context, { ...request, hosts }, { isVerified: false });
-  const check = await saveCheck(result.value.check, {
-    ...request,
-    backupKeys: hosts.flatMap(({ id, identity }) => [id, identity ?? id]),
-  });
+  const { home, runner, operator, folder } = request;
+  const notify = (text: DisplayText) => operator.report(text);
+  const losses = runner ? await reportedLosses({ home, notify }, { hosts, runner }, folder) : [];
+  const risks = [
+    ...losses.map((what) => ({ risk: 'dataLoss', member: null, what })),
+    ...result.value.check.risks,
+  ];
+  const check = await saveCheck(
+    { ...result.value.check, risks },
+    {
+      ...request,
+      backupKeys: hosts.flatMap(({ id, identity }) => [id, identity ?? id]),
+    },
+  );
   return ok({ ...result.value, check });
 }
 

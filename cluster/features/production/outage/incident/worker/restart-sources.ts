@@ -5,6 +5,7 @@ import type { Outcome } from '#api/errors.ts';
 import type { RestartCheck } from '#api/outage/restart-check.ts';
 import { ok } from '#base/result.ts';
 import { examineCollections } from '#features/production/outage/diagnosis/worker/diagnose.ts';
+import { ProgramRunner } from '#features/production/outage/hosts/program-runner.ts';
 import type { RestartEnd } from '#features/production/outage/incident/restart/restart-ending.ts';
 import type { RestartEnvironment } from '#features/production/outage/incident/restart/restart-environment.ts';
 import { keepCopies, removeCopies } from '#features/production/outage/incident/restart/restart-incident.ts';
@@ -23,7 +24,7 @@ import { stopUnloaded } from '#features/production/outage/runner/stop-unloaded.t
 import { restartMessages as messages } from '#i18n/messages/restart.en.ts';
 import { checkHosts } from './check-hosts.ts';
 import { type EnteredHosts, type Entry, enterHosts } from './enter-hosts.ts';
-import { type Session, type SessionEnd, showActivity, showNotice } from './session.ts';
+import { hostOptions, type Session, type SessionEnd, showActivity, showNotice } from './session.ts';
 
 interface RestartRequest extends Entry, Pick<RestartEnvironment, 'accept' | 'selection'> {
   readonly purpose: 'restart' | 'check';
@@ -51,7 +52,7 @@ export function restartSources(session: Session, request: RestartRequest): Outco
 function environmentOf(
   session: Session,
   { hosts, interruption }: EnteredHosts,
-  { sources, accept, selection, show }: RestartRequest,
+  { sources, sudo, accept, selection, show }: RestartRequest,
 ): RestartEnvironment {
   const { incident, operator } = session;
   const runner: RunnerEnvironment = {
@@ -83,6 +84,7 @@ function environmentOf(
           ...session,
           ...incident.nextCollection(),
           sources,
+          runner: new ProgramRunner(hostOptions(session, sudo)),
           home: join(incident.folder, '../..'),
           withTrial: !selection.withoutTrial,
         },
