@@ -45,8 +45,8 @@ export const incident: Translation<typeof incidentMessages> & ErrorTranslation<t
   comparing: '正在比较数据',
   startingCopies: '正在复制文件并启动本地服务器',
   checkingCopies: '正在读取每台服务器的 znode',
-  evidenceEmpty: '新证据不含任何服务器的信息，因此此事件没有任何改变。',
-  evidenceLacks: '新证据不含 {servers} 的信息，因此此事件没有任何改变。',
+  evidenceEmpty: '新证据不含任何服务器的信息，因此此事故没有任何改变。',
+  evidenceLacks: '新证据不含 {servers} 的信息，因此此事故没有任何改变。',
   unusedFile: '{file}：{reason}。',
   collectOnceMore: '请重新收集所有服务器，并查看每条命令的输出。',
   evidenceSetAside: '这些文件现位于 {folder}。',
@@ -136,7 +136,7 @@ export const incident: Translation<typeof incidentMessages> & ErrorTranslation<t
     todo: '请运行此阶段的命令，或将新文件添加为修复后的证据。',
   },
   emptyFiles: {
-    what: '添加的文件是空的，因此此事件没有任何改变。',
+    what: '添加的文件是空的，因此此事故没有任何改变。',
     todo: '请重新收集，并查看每条命令的输出。',
   },
   needsData: {

@@ -124,9 +124,9 @@ export const zh = {
   'account.resumed': '写入因此得以恢复。',
   'account.moreBelow': '下方还有内容',
   'account.remoteNote': '时间 0 是故障前的最后时刻。区间表示 Muster 只知道其上下界。Muster 无法观测客户端。',
-  'remote.acceptLoss': '接受丢失',
+  'remote.acceptLoss': '接受损失',
   'remote.acceptLossQuestion':
-    '此后 Muster 不再为此连接及其事件报告这次丢失。不会更改任何服务器。如要在其他文件或备份中查找数据，请先诊断此次中断。',
+    '此后 Muster 不再为此连接及其事故报告这次损失。不会更改任何服务器。如要在其他文件或备份中查找数据，请先诊断此次中断。',
   'remote.dataWentBack': '数据回退',
   'remote.dataRestored': '已还原旧数据',
   'ring.clientSlow': '{name}，在成员 {member} 上请求缓慢',

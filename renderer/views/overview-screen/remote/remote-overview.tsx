@@ -54,9 +54,7 @@ function Picture({ remote }: { readonly remote: RemoteEnsembleView }) {
   const t = useTranslate();
   const fitted = useTimeline(undefined);
   const { servers, findings } = remote;
-  const loss = findings.find(({ kind }) => kind === 'zxidDecreased');
-  // The account has no loss that has happened before the connection was opened.
-  const isInAccount = fitted.lanes?.observed?.opening?.severity === 'data';
+  const { dataLoss } = remote.health;
   const hasFailure =
     findings.some(({ impact }) => impact !== 'nothing') || fitted.lanes?.observed !== undefined;
   return (
@@ -64,11 +62,6 @@ function Picture({ remote }: { readonly remote: RemoteEnsembleView }) {
       <h2 className="sr-only">{t('nav.overview')}</h2>
       <TunnelBanner remote={remote} />
       <ProblemBanner remote={remote} />
-      {loss !== undefined && fitted.lanes !== undefined && !isInAccount && (
-        <Banner tone="bad" action={<AcceptLoss />}>
-          <ServerText text={loss.what} />
-        </Banner>
-      )}
       <RingAndAccount
         ring={<RemoteRing remote={remote} />}
         account={
@@ -76,7 +69,8 @@ function Picture({ remote }: { readonly remote: RemoteEnsembleView }) {
             fitted={fitted}
             note={t('account.remoteNote')}
             action={hasFailure && <DiagnoseOutage remote={remote} />}
-            aside={remote.health.dataLoss && isInAccount && <AcceptLoss />}
+            earlierLoss={dataLoss && t(dataLoss.isRestore ? 'remote.dataRestored' : 'remote.dataWentBack')}
+            aside={dataLoss && <AcceptLoss />}
           >
             <RemoteFindings findings={findings} />
           </ObservedAccount>

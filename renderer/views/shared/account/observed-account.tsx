@@ -21,6 +21,8 @@ export function ObservedAccount(props: {
   readonly fitted: Pick<FailureTimeline, 'lanes'>;
   /** What this account cannot know or must not reveal. */
   readonly note: string;
+  /** The headline for a loss of data that precedes the lanes, while they show no failure. */
+  readonly earlierLoss?: string | undefined;
   readonly action?: ReactNode;
   /** A control beside the headline. */
   readonly aside?: ReactNode;
@@ -28,8 +30,9 @@ export function ObservedAccount(props: {
 }) {
   const t = useTranslate();
   const { lanes } = props.fitted;
-  const headline = useObservedHeadline(lanes);
+  const observedHeadline = useObservedHeadline(lanes);
   const observed = lanes?.observed;
+  const earlierLoss = observed === undefined ? props.earlierLoss : undefined;
   const opening = observed?.opening;
   const working = useSelect(({ ensemble, remote }) => (ensemble.view ?? remote)?.health.working);
   const total = useSelect(({ ensemble, remote }) => (ensemble.view ?? remote)?.health.total);
@@ -53,8 +56,8 @@ export function ObservedAccount(props: {
   ];
   return (
     <AccountFrame
-      headline={headline}
-      severity={opening?.severity}
+      headline={earlierLoss ?? observedHeadline}
+      severity={earlierLoss === undefined ? opening?.severity : 'data'}
       aside={props.aside}
       footer={
         props.action && (
