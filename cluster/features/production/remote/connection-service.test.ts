@@ -1,13 +1,18 @@
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { assert, expect, it, onTestFinished } from 'vitest';
+import type { CommandInput, CommandName } from '#api/commands.ts';
+import type { ConnectionView } from '#api/remote/connections.ts';
+import { connectConsole } from '#control/console-server/console-client.ts';
 import { ConnectionStore } from '#features/production/connections/connection-store.ts';
 import { defaultSettings } from '#features/production/connections/connection-target.ts';
 import { writeEvidence } from '#features/production/outage/diagnosis/testing/outages.ts';
 import { ConnectionService } from './connection-service.ts';
-import { notServingText, startWordServer, testConnection } from './testing/word-server.ts';
+import { notServingText, srvrText, startWordServer, testConnection } from './testing/word-server.ts';
 
-function openService(connections: readonly object[] = []) {
-  const folder = writeEvidence({ 'connections.json': JSON.stringify({ format: 1, connections }) });
+function openService(
+  connections: readonly object[] = [],
+  folder = writeEvidence({ 'connections.json': JSON.stringify({ format: 1, connections }) }),
+) {
   const service = new ConnectionService({
     store: new ConnectionStore(join(folder, 'connections.json')),
     assetsFolder: folder,
@@ -17,7 +22,7 @@ function openService(connections: readonly object[] = []) {
     onDefect: (defect) => expect.fail(String(defect)),
   });
   onTestFinished(() => service.close());
-  return { service, ...service.forConsole(null) };
+  return { service, folder, ...service.forConsole(null) };
 }
 
 it('monitors from the start, without a page, only the connections that were marked', async () => {
@@ -79,4 +84,61 @@ it('needs the key of the terminal for a Kerberos ticket that is not for the name
   expect(await save({ id: 'a', connection: withService('HTTP/web'), key: 'right' })).toMatchObject({
     ok: true,
   });
+});
+
+async function standalone(zxid: string) {
+  const server = await startWordServer({ srvr: srvrText('standalone', { zxid }) });
+  server.sessions = { serverId: 1, config: null, log: { zxid: Number(zxid) } };
+  onTestFinished(() => server.stop());
+  return server;
+}
+
+/** Opens a connection in a service. `ask` sends a command to the console that the list names. */
+async function opened(connection: ConnectionView, folder?: string) {
+  const { service, save, list, ...rest } = openService([connection], folder);
+  await service.open({ id: connection.id, password: null, anew: false });
+  const address = async () => {
+    const listed = await list();
+    assert(listed.ok);
+    return listed.value[0]?.address ?? '';
+  };
+  async function ask<Name extends CommandName>(name: Name, input: CommandInput<Name>) {
+    const [url = '', token = ''] = (await address()).split('#token=');
+    const client = await connectConsole({ url, token, connectTimeoutMs: 30_000, commandTimeoutMs: 30_000 });
+    assert(client.ok);
+    return client.value.command(name, input).finally(() => client.value.close());
+  }
+  const edit = (changes: Partial<ConnectionView>) =>
+    save({ id: connection.id, connection: { ...connection, ...changes } });
+  return { service, address, ask, edit, folder: rest.folder };
+}
+
+it('opens the new servers with the new protection after an edit', async () => {
+  const [old, next] = [await standalone('0x90'), await standalone('0x5')];
+  const { address, ask, edit } = await opened(testConnection(old.address).connection);
+  await ask('remote.read', {});
+  const before = await address();
+  await edit({});
+  expect(await address()).toBe(before);
+  await edit({ servers: next.address, environment: 'production', protection: 'readOnly' });
+  const status = await ask('remote.read', {});
+  expect(status).toMatchObject({ value: { servers: [{ address: next.address }] } });
+  expect(status).not.toHaveProperty('value.health.dataLoss');
+  expect(JSON.stringify(await ask('znode.delete', { path: '/a', version: 0 }))).toContain('read-only');
+});
+
+it('reports data that went back between two runs, also after an edit, until it is accepted', async () => {
+  const server = await standalone('0x90');
+  const { connection } = testConnection(server.address);
+  const first = await opened(connection);
+  await first.ask('remote.read', {});
+  await first.service.close();
+  server.responses = { srvr: srvrText('standalone', { zxid: '0x5' }) };
+  const { ask, edit } = await opened(connection, first.folder);
+  const loss = { value: { health: { dataLoss: { from: '0x90', to: '0x5' } } } };
+  expect(await ask('remote.read', {})).toMatchObject(loss);
+  await edit({ name: 'renamed', environment: 'staging' });
+  expect(await ask('remote.read', {})).toMatchObject(loss);
+  await ask('remote.dismissLoss', {});
+  expect(await ask('remote.read', {})).toMatchObject({ value: { health: { level: 'healthy' } } });
 });

@@ -320,6 +320,19 @@ it('plans without a server only after it is given up and the loss is accepted', 
   expect((await settled(id)).progress.plan).toMatchObject({ kind: 'repair', loss: [] });
 });
 
+it('changes no conclusion because of new evidence that is empty', async () => {
+  const { service, send, settled } = openService();
+  const before = await settled((await send('incident.sample', {})).id);
+  const { id } = before;
+  const empty = await service.addFiles(writeEvidence({ 'zk-1.tar.gz': '' }), { id, role: 'next' });
+  expect(JSON.stringify(empty)).toContain('The added files are empty');
+  await service.addFiles(writeEvidence({ 'zk-1.tar.gz': 'npm error' }), { id, role: 'next' });
+  const { progress } = await settled(id);
+  expect(JSON.stringify(progress)).toContain('The new evidence says nothing about any server');
+  expect([progress.latest, progress.title]).toEqual([before.progress.latest, before.progress.title]);
+  expect(JSON.stringify(progress.plan)).toBe(JSON.stringify(before.progress.plan));
+});
+
 it('keeps both of two added files with the same name', async () => {
   const { service, settled, folder } = openService();
   const { id } = Incident.create(folder, {});
