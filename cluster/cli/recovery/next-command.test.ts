@@ -1,4 +1,6 @@
+import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
+import { quoteArgument } from '#control/console-server/invocation.ts';
 import type { RecoveryEnd } from '#features/production/outage/incident/recovery-run.ts';
 import { nextStep } from './next-command.ts';
 import type { HostsOptions } from './recover-hosts.ts';
@@ -6,6 +8,7 @@ import type { HostsOptions } from './recover-hosts.ts';
 const choices = [{ kind: 'import', id: 'b2', text: 'Import.' }] as const;
 /** The shells of Windows treat an unquoted comma as a separator. */
 const list = (text: string) => (process.platform === 'win32' ? `"${text}"` : text);
+const absolute = (path: string) => quoteArgument(resolve(path));
 
 it.each<[Partial<RecoveryEnd>, HostsOptions, string | undefined]>([
   [{ outcome: 'verified' }, {}, undefined],
@@ -20,7 +23,11 @@ it.each<[Partial<RecoveryEnd>, HostsOptions, string | undefined]>([
   [{ undoOn: ['zk-1', 'zk-2'] }, { only: ['zk-2'] }, `Then run: --only ${list('zk-2,zk-1')}`],
   [{ undoOn: ['zk-1'] }, {}, 'Then run:'],
   [{ outcome: 'declined' }, {}, 'To continue, run: --yes'],
-  [{ outcome: 'blocked', next: { sudo: true } }, { verify: ['a', 'b'] }, 'Then run: --sudo --verify a b'],
+  [
+    { outcome: 'blocked', next: { sudo: true } },
+    { verify: ['a', 'b'] },
+    `Then run: --sudo --verify ${absolute('a')} ${absolute('b')}`,
+  ],
   [
     { outcome: 'blocked', confirm: 'b2' },
     { confirm: 'a1' },

@@ -1,5 +1,6 @@
 /** The whole command with which a person continues after an ending of `recover SOURCES` or `restart SOURCES`. */
 
+import { resolve } from 'node:path';
 import { quoteArgument } from '#control/console-server/invocation.ts';
 import type { RecoveryEnd } from '#features/production/outage/incident/recovery-run.ts';
 import type { FormatOptions } from '../shared/outcome.ts';
@@ -35,7 +36,7 @@ function headingOf({ outcome, confirm, choices = [], next, without }: RecoveryEn
 
 /**
  * The command continues the incident, so it omits `--new`. It keeps `--dry-run` until a plan has been shown. Without a
- * terminal, only `--yes` runs a phase.
+ * terminal, only `--yes` runs a phase. Its paths are absolute, so that it works from any folder.
  */
 export function nextStep(
   ending: RecoveryEnd,
@@ -74,7 +75,7 @@ export function nextStep(
   const values = {
     connection: options.connection,
     'allow-writes': options.allowWrites,
-    verify: options.verify,
+    verify: options.verify?.map((path) => resolve(path)),
     only: options.only && [...new Set([...options.only, ...(ending.undoOn ?? [])])].join(','),
     without: (ending.without ?? next?.without ?? options.without)?.join(','),
     survivor: next?.survivor ?? options.survivor,

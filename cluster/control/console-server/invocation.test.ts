@@ -1,6 +1,6 @@
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { withCommand } from '#base/command-text.ts';
 import { musterCommand, quoteArgument, typedCommand } from './invocation.ts';
@@ -41,15 +41,15 @@ it('names the script of a local installation that only npm has put on PATH', () 
   expect(musterCommand({ env, script })).toBe(`node ${quoteArgument(script)}`);
 });
 
-it('uses the wrapper, the link or the relative path that the user ran', { tags: ['posix'] }, () => {
+it('uses the wrapper or the link that the user ran, with an absolute path', { tags: ['posix'] }, () => {
   const folder = join(project, 'wrapper');
   mkdirSync(folder);
   writeFileSync(join(folder, 'muster'), `#!/bin/sh\nexec node '${script}' "$@"\n`);
   chmodSync(join(folder, 'muster'), 0o755);
   expect(musterCommand({ env: { PATH: folder }, script })).toBe('muster');
   const link = join(linkIn('links'), 'muster');
-  expect(typedCommand({ env: { _: link }, script })).toBe(quoteArgument(link));
-  expect(typedCommand({ env: {}, script }, dirname(script))).toBe('node muster.js');
+  expect(typedCommand({ env: { _: relative('.', link) }, script })).toBe(quoteArgument(link));
+  expect(typedCommand({ env: {}, script })).toBe(`node ${quoteArgument(script)}`);
 });
 
 it('quotes paths for the shell', () => {

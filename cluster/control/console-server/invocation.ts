@@ -1,6 +1,6 @@
 /** Determines what the user has to type to run this installation's `muster` command. */
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { delimiter, join, relative } from 'node:path';
+import { delimiter, join, resolve } from 'node:path';
 import { shellQuote } from '#base/command-text.ts';
 
 export interface Invocation {
@@ -24,19 +24,16 @@ export function musterCommand(
   return searchPath(env).some(leadsHere) ? 'muster' : `node ${quoteArgument(script)}`;
 }
 
-/** For a command that is run next in the same shell, where a link or a relative path also works. */
+/** Prefers the link through which the user has run Muster. The result also works in every folder. */
 export function typedCommand(
   invocation: Invocation = { env: process.env, script: process.argv[1] ?? '' },
-  folder = process.cwd(),
 ): string {
   const { env, script } = invocation;
   const command = musterCommand(invocation);
   if (env['MUSTER_COMMAND'] || !command.startsWith('node ')) return command;
   // A shell sets this variable to the program that it runs.
   const typed = env['_'] ?? '';
-  if (isSameFile(typed, script)) return quoteArgument(typed);
-  const path = relative(folder, script);
-  return /^\w/.test(path) ? `node ${quoteArgument(path)}` : command;
+  return isSameFile(typed, script) ? quoteArgument(resolve(typed)) : command;
 }
 
 const wrapperBytesMax = 4_096;
