@@ -13,6 +13,9 @@ export const consoleWording = new Map<
   DisplayText | ((values: Readonly<Record<'servers' | 'days', Parameter>>) => DisplayText)
 >([
   ['plan.giveUp', messages.giveUp],
+  ['plan.leaveDiskOut', messages.leaveDiskOut],
+  ['plan.confirmDisk', messages.choose],
+  ['plan.noCommonHistory', messages.noCommonHistory],
   ['plan.needsState', messages.needsState],
   ['plan.notInList', messages.notInList],
   ['plan.notInDynamicList', messages.notInDynamicList],

@@ -73,6 +73,8 @@ const incidentPlan = repairPlan
     phases: z.array(incidentPhase),
     needsHistory: z.boolean(),
     needsDeployment: z.boolean(),
+    /** A disk is foreign. `without` is the choice that leaves it out, or empty if the others would have no quorum. */
+    foreignDisk: z.object({ without: z.array(z.number()) }).optional(),
   });
 export type IncidentPlan = z.infer<typeof incidentPlan>;
 

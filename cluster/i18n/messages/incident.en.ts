@@ -204,6 +204,10 @@ export const incidentErrors = defineErrors('incident', {
 
 /** These take the place of sentences that name options of the CLI. */
 export const incidentConsoleMessages = defineMessages('incidentConsole', {
+  leaveDiskOut:
+    'Leave it out, and keep it stopped. To let it join later, move `version-2` out of its data folders.',
+  noCommonHistory:
+    'The histories share no transaction. Either servers have started with an empty tree, or a disk is foreign to this ensemble. Give up a server with a foreign disk under Decisions.',
   giveUp:
     'To go on without that data, give up the server under Decisions. This loses nothing if a majority of the voters have intact data that was not restored from an older copy.',
   needsState:

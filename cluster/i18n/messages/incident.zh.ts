@@ -182,6 +182,9 @@ export const incidentAction: Translation<typeof incidentActions> = {
 };
 
 export const incidentConsole: Translation<typeof incidentConsoleMessages> = {
+  leaveDiskOut: '请将其排除，并保持其停止。以后若要让它加入，请把 `version-2` 移出其数据目录。',
+  noCommonHistory:
+    '这些历史没有共同的事务。可能是有服务器从空树启动过，也可能是某个磁盘不属于本集群。请在“决定”中放弃磁盘不属于本集群的服务器。',
   giveUp:
     '如要在没有这些数据的情况下继续，请在“决定”中放弃该服务器。只要多数投票成员的数据完好且不是从旧副本恢复的，就不会丢失任何内容。',
   needsState:

@@ -21,6 +21,7 @@ export const verdictMessages = defineMessages('verdict', {
     'The data is older than what a client has seen. According to {source}, {server} refused a client that had seen zxid {zxid}, but the files of all servers end at {end}.',
   collectedLater:
     'The data is older than an earlier collection. At {source}, {server} had reached zxid {zxid}, but the files of all servers end at {end}.',
+  foreignDiskTitle: 'Foreign disk',
   olderDataTitle: 'Data went back',
   servedLater:
     'The ensemble has lost data. At {time}, the connection {name} saw {count} znodes at zxid {zxid}.',

@@ -20,6 +20,7 @@ export const verdict: Translation<typeof verdictMessages> = {
     '数据比客户端见过的更旧。根据 {source}，{server}拒绝了一个见过 zxid {zxid} 的客户端，但所有服务器的文件都止于 {end}。',
   collectedLater:
     '数据比先前的一次收集更旧。在 {source}，{server}曾达到 zxid {zxid}，但所有服务器的文件都止于 {end}。',
+  foreignDiskTitle: '磁盘不属于本集群',
   olderDataTitle: '数据回退',
   servedLater: '集群丢失了数据。在 {time}，连接 {name} 看到 {count} 个 znode，zxid 为 {zxid}。',
   filesLackIt: '收集到的文件缺少该事务，其中有 {count} 个 znode。',

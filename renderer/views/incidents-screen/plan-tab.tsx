@@ -17,6 +17,7 @@ import { CommandError } from '../shared/commands/command-error.tsx';
 import { ServerText } from '../shared/text/server-text.tsx';
 import { useFormats } from '../shared/text/use-formats.ts';
 import { Decisions, LossPanel } from './decisions.tsx';
+import { ForeignDiskPanel } from './foreign-disk-panel.tsx';
 import { RunResult, Texts, twoColumns } from './parts.tsx';
 import { PhaseCommands } from './phase-commands.tsx';
 import { EarlierPhases, PhaseList } from './phase-list.tsx';
@@ -42,13 +43,14 @@ export function PlanTab(props: PlanProps) {
     plan?.summary.filter(
       (text) => ![...plan.loss, ...(progress.ending?.texts ?? [])].map(String).includes(String(text)),
     ) ?? [];
+  const Question = plan?.foreignDisk ? ForeignDiskPanel : LossPanel;
   const hasPhases = plan !== null && plan.phases.length > 0;
   const rehearse = isOpen && plan !== null && progress.hasDataFiles && <TryOnCopies incident={incident} />;
   return (
     <div className={twoColumns}>
       <div className="flex flex-col gap-3">
         <RunResult progress={progress} />
-        {plan !== null && <LossPanel incident={incident} plan={plan} />}
+        {plan !== null && <Question incident={incident} plan={plan} />}
         {(isOpen || !hasPhases) && <Reasons reasons={reasons} isOpen={!hasPhases} />}
         <CollectAgain incident={incident} />
         {plan === null && isOpen && (

@@ -88,7 +88,8 @@ export function saveExamination(
     [null, latest].includes(before.outage) ||
     (!before.hasChanges && diagnosis.verdict === 'active') ||
     (isOnlyLoss && openOlderData(context) !== undefined);
-  const title = isOnlyLoss ? verdictMessages.olderDataTitle : (causes[0]?.title ?? null);
+  const cause = context.foreignDisks ? verdictMessages.foreignDiskTitle : (causes[0]?.title ?? null);
+  const title = isOnlyLoss ? verdictMessages.olderDataTitle : cause;
   const plan = repair && diagnosis.plan && planOf(repair, diagnosis.plan, context, outline);
   for (const phase of isSamePlan ? (plan?.phases ?? []) : [])
     if (before.plan?.phases.some(({ name, state }) => name === phase.name && state === 'ticked'))
@@ -166,9 +167,9 @@ const changesData = (kind: PlanStep['action']) =>
   !['stop', 'start', 'wait', 'copy', 'advice', 'checkSpace'].includes(kind);
 
 function planOf(
-  { decision, actions, loss }: ChosenRepair,
+  { decision, actions, loss, reasons, without = [] }: ChosenRepair,
   plan: RepairPlan,
-  { members }: PlanContext,
+  { members, foreignDisks }: PlanContext,
   outline: Outline | undefined,
 ): IncidentPlan {
   const { kind, confirm, choices, isOptional, steps } = plan;
@@ -181,7 +182,8 @@ function planOf(
     confirm,
     choices,
     isOptional,
-    loss: loss?.texts ?? [],
+    loss: (loss?.texts ?? (foreignDisks ? reasons : [])).map(forConsole),
+    ...(foreignDisks && { foreignDisk: { without: [...without] } }),
     method: [
       decision,
       ...actions
