@@ -11,7 +11,8 @@ import {
   type Setup,
 } from './testing/changing-ensemble.ts';
 
-const seeds = [...Array(sampleSize({ quick: 25, full: 150 })).keys()];
+const firstSeed = Number(process.env['TEST_SEED']);
+const seeds = Array.from({ length: sampleSize({ quick: 25, full: 150 }) }, (_, index) => firstSeed + index);
 const names = Object.keys(changes) as Setup['change'][];
 const newHome = (): Home => ({ folder: writeEvidence({}), seen: new Map(), firstEdits: new Map() });
 const idsOf = ({ size, down }: Setup) =>
@@ -182,6 +183,16 @@ it('keeps the only server that passes a probe, although the check can judge the 
   expect(texts.map(String)).toContain('Undo it in the files of zk-3 too, where any start would apply it.');
   await ensemble.restart(home, { selection: { onlyPending: true, acceptsLosses: true } });
   expect(ensemble.unchanged).toEqual([]);
+});
+
+it('names every server that fails the probe, also one with an earlier version of the edit', async () => {
+  const ensemble = withFirstRestarted({ change: 'requiredLogin' });
+  ensemble.editAgain();
+  const { undoOn, report } = await ensemble.restart(newHome(), { selection: { only: ['2'] } });
+  expect([undoOn, String(report?.state)]).toEqual([
+    ['zk-1', 'zk-2'],
+    expect.stringContaining('Clients are locked out of zk-1, zk-2.'),
+  ]);
 });
 
 it.each([

@@ -16,7 +16,13 @@ import {
   isProbeFailure,
 } from '../../runner/client-access.ts';
 import { clientPorts } from '../../runner/client-sockets.ts';
-import { doubtsOf, hasUnknownChange, serversWithChangeOf, verdictOf } from './change-spread.ts';
+import {
+  doubtsOf,
+  hasUnknownChange,
+  mayLoadChange,
+  serversWithChangeOf,
+  verdictOf,
+} from './change-spread.ts';
 import {
   type ClientFindings,
   type ClientLoss,
@@ -193,7 +199,7 @@ export class ReturnCheck {
     if (losses.some(({ key }) => !this.#progress.isAccepted(key))) {
       const isLockedOut = lostAccess.some(({ key }) => !isProbeFailure(key));
       const others = isLockedOut
-        ? await this.#othersWithoutAccess(member, expected.access ?? [], context)
+        ? await this.#findOthersWithoutAccess(member, expected.access ?? [], checked)
         : [];
       return this.#endWithLoss({ name, process: identity }, losses, isLockedOut ? [name, ...others] : []);
     }
@@ -234,15 +240,17 @@ export class ReturnCheck {
       }));
   }
 
-  /** The other servers with the change of this one on which the same probes fail. */
-  async #othersWithoutAccess(member: Member, access: ClientAccess, { members }: PlanContext) {
-    const { servers } = this.#progress.changeOf(nameOf(member));
+  /** Returns the other servers on which the same probes fail, and saves that they need the same undo. */
+  async #findOthersWithoutAccess(member: Member, access: ClientAccess, checked: CheckedEnsemble) {
+    const peers = checked.context.members.filter(
+      (it) => it !== member && isServing(it) && !mayLoadChange(it, checked),
+    );
     const names: string[] = [];
-    for (const other of members.filter(
-      (it) => it !== member && isServing(it) && servers.includes(nameOf(it)),
-    ))
-      if ((await accessLostOn(other, { member, access }, this.#environment)).length > 0)
-        names.push(nameOf(other));
+    for (const peer of peers)
+      if ((await accessLostOn(peer, { member, access }, this.#environment)).length > 0)
+        names.push(nameOf(peer));
+    const { servers, changes } = this.#progress.changeOf(nameOf(member));
+    this.#progress.saveApplied(nameOf(member), changes, [...servers, ...names]);
     return names;
   }
 
