@@ -725,6 +725,13 @@ it('names every server with the change on which its own probe fails', async () =
   ]);
 });
 
+it('names the first server that gets the unknown change in its confirmation', async () => {
+  const { servers, environment } = withUnknownChange(() => []);
+  servers.obstaclesOf = (id) => (id === 1 ? [] : [unknownChange]);
+  const { texts } = await servers.restart({ ...environment, accept: async () => false });
+  expect(String(texts)).toContain('tries this on zk-3 first');
+});
+
 it('does not take a slow rejection for a client that stays', async () => {
   const { servers, environment } = withUnknownChange(() => [1, 2]);
   let port = 0;

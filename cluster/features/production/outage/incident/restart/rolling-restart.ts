@@ -50,11 +50,12 @@ const subjectsOf = ({ name, obstacles, pendingChanges }: CheckedServer): readonl
   );
 
 /** What a confirmation risks, and what to do before it. */
-function risksOf(waiting: readonly CheckedServer[], first: Member): readonly DisplayText[] {
+function risksOf(waiting: readonly CheckedServer[], order: readonly Member[]): readonly DisplayText[] {
+  const first = order.find(({ site }) => waiting.some((it) => it.name === site.name && hasUnknownChange(it)));
   const obstacles = waiting.flatMap((it) => it.obstacles);
   const isOfQuorum = (safe: string) => obstacles.some((it) => it.kind === 'quorum' && it.safe === safe);
   return [
-    ...(waiting.some(hasUnknownChange) ? [messages.riskOfChange({ server: first.site.name })] : []),
+    ...(first ? [messages.riskOfChange({ server: first.site.name })] : []),
     ...(isOfQuorum('unknown') ? [messages.riskOfList] : []),
     ...(isOfQuorum('no') ? [messages.riskOfInterruption] : []),
   ];
@@ -191,7 +192,7 @@ export class RollingRestart {
       const declined = await this.#ask(
         remaining,
         context,
-        needsConfirmation ? { subjects: shown, risks: risksOf(waiting, next) } : null,
+        needsConfirmation ? { subjects: shown, risks: risksOf(waiting, remaining) } : null,
       );
       if (declined !== null) return declined;
       this.#approved = shown;
