@@ -280,6 +280,14 @@ const rows = [
     'incident/restart/divided-restart',
   ],
   [
+    'undo-omits-server',
+    'an ending names every server that needs the undo',
+    'incident/restart/return-check.ts',
+    '[...servers, ...names]',
+    'servers',
+    'incident/restart/divided-restart',
+  ],
+  [
     'earlier-rejection-ignored',
     'a change that has failed on one server reaches no second',
     'incident/restart/return-check.ts',
