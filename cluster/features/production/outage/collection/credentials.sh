@@ -29,6 +29,8 @@ print_compared_settings() {
   echo "tlsProperties=$(for compared in $compared_settings; do printf '%s\t' "$compared=$(running_setting "$compared")"; done)"
   same= removed= own_arguments=$newline$(java_arguments)
   for name in $(printf '%s\n' "$system_properties" | sed -n 's/^zookeeper[.]\([^=]*\)=..*/\1/p'); do
+    # The server list has its own checks, and ZooKeeper can move it to a dynamic file.
+    case $name in server.[0-9]* | group.[0-9]* | weight.[0-9]*) continue ;; esac
     configured=$(setting "$name")
     if [ -z "$configured" ]; then
       # ZooKeeper sets the first of these itself if it has a TLS port.

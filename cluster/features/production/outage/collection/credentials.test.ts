@@ -77,6 +77,7 @@ it('names the settings that the process shares with an edited configuration, and
     'skipACL=yes',
     'log.dir=/logs',
     'authProvider.x509=B',
+    'server.1=zk-1:2888:3888',
   ];
   const adminAnswer = [
     ...properties.map((it) => `"zookeeper.${it.replace('=', '" : "')}"`),

@@ -96,12 +96,17 @@ function addedAndRemoved(server: Participant): readonly DisplayText[] {
   });
 }
 
-/** Without an earlier check, the process shows a removed line by a property, or by a limit other than the default. */
+/** Without an earlier check, the process shows a removed line by a property, or by a value other than the default. */
 function reportedRemovals(server: Participant): readonly string[] {
   if (!isConfigurationEdited(server) || collected(server, 'recordedSettings')) return [];
   const running = runningSettings(server);
   const tickMs = Number(running.get('tickTime'));
-  const defaults = { maxClientCnxns: 60, minSessionTimeout: 2 * tickMs, maxSessionTimeout: 20 * tickMs };
+  const defaults = {
+    'autopurge.purgeInterval': 0,
+    maxClientCnxns: 60,
+    minSessionTimeout: 2 * tickMs,
+    maxSessionTimeout: 20 * tickMs,
+  };
   const limits = Object.entries(defaults).flatMap(([name, value]) => {
     const isOther = Math.abs(Number(running.get(name)) - value) > 0;
     return isOther && !server.settings.has(name) ? `${name}=${running.get(name)}` : [];

@@ -77,6 +77,7 @@ it.each([
     ['reportedLimits=maxClientCnxns=500\ttickTime=2000\tmaxSessionTimeout=40000'],
     ['The setting `maxClientCnxns=500` is removed.'],
   ],
+  [['runningSettings=autopurge.purgeInterval=1'], ['The setting `autopurge.purgeInterval=1` is removed.']],
   [['reloadPending=zk.service'], ['The files of zk.service have changed, and systemd has not loaded them.']],
 ])('shows %j as pending without an earlier check', (facts, expected) => {
   expect(pendingChanges(participantOf(1, edited([], ...facts))).map(String)).toEqual(expected);
