@@ -31,6 +31,7 @@ import {
   type CliFailure,
   type FormatOptions,
   formatOf,
+  printError,
   printLine,
   printResult,
   reportFailure,
@@ -160,7 +161,10 @@ async function connect(
   containFailures();
   await announce(connection, withTerminalKey(opened.value.address, options), options);
   // If another Muster process has this connection open, it keeps serving the console.
-  await Promise.race([signals.requested, connections.untilClosed(connection.id)]);
+  const closed = connections.untilClosed(connection.id, (address) =>
+    printError(`The connection was opened again. Its console is now at ${withTerminalKey(address, options)}`),
+  );
+  await Promise.race([signals.requested, closed]);
   await connections.close();
   signals.release();
 }

@@ -259,7 +259,7 @@ export const en = {
   'connections.tunnelDown':
     'The SSH tunnel to {destination} is down, so the state of the servers is unknown. Reconnecting.',
   'connections.tunnelFailed': 'The SSH login to {destination} failed and is not retried.',
-  'connections.isOpen': 'This connection is open. Reopen it to apply changes.',
+  'connections.isOpen': 'This connection is open. Saving a change opens it again with the new settings.',
   'connections.test': 'Test connection',
   'connections.testing': 'Testing…',
   'connections.testPassed': 'Connected to {server}.',

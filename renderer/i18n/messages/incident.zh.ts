@@ -252,7 +252,7 @@ export const zh = {
   'connections.sshHelp': '使用你的 SSH 配置、代理和已知主机。服务器名称由该主机解析。',
   'connections.tunnelDown': '到 {destination} 的 SSH 隧道已断开，服务器状态未知。正在重新连接。',
   'connections.tunnelFailed': 'SSH 登录 {destination} 失败，不会重试。',
-  'connections.isOpen': '该连接已打开：重新打开后，更改才会生效。',
+  'connections.isOpen': '该连接已打开。保存更改后，会以新设置重新打开它。',
   'connections.test': '测试连接',
   'connections.testing': '正在测试…',
   'connections.testPassed': '连接成功：已连接到 {server}。',

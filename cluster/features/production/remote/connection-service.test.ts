@@ -115,12 +115,14 @@ async function opened(connection: ConnectionView, folder?: string) {
 
 it('opens the new servers with the new protection after an edit', async () => {
   const [old, next] = [await standalone('0x90'), await standalone('0x5')];
-  const { address, ask, edit } = await opened(testConnection(old.address).connection);
+  const { service, address, ask, edit } = await opened(testConnection(old.address).connection);
+  const reopened = new Promise((resolve) => service.untilClosed('test', resolve).then(resolve));
   await ask('remote.read', {});
   const before = await address();
   await edit({});
   expect(await address()).toBe(before);
   await edit({ servers: next.address, environment: 'production', protection: 'readOnly' });
+  expect(await reopened).toBe(await address());
   const status = await ask('remote.read', {});
   expect(status).toMatchObject({ value: { servers: [{ address: next.address }] } });
   expect(status).not.toHaveProperty('value.health.dataLoss');

@@ -236,9 +236,14 @@ export class ConnectionService implements ConnectionSource {
     return this.#open.get(id)?.secrets;
   }
 
-  /** Resolves when the connection is not open in this process. */
-  untilClosed(id: string): Promise<void> {
-    return this.#open.get(id)?.closed ?? Promise.resolve();
+  /** Resolves when the connection is not open in this process. An edit only opens it again at another address. */
+  async untilClosed(id: string, onReopened: (address: string) => void): Promise<void> {
+    const open = this.#open.get(id);
+    await open?.closed;
+    const next = this.#open.get(id);
+    if (next === undefined || next === open) return;
+    onReopened(next.console.openUrl);
+    return this.untilClosed(id, onReopened);
   }
 
   /** Closes the connections that this process opened. */
