@@ -27,11 +27,11 @@ export const verdictMessages = defineMessages('verdict', {
     'The ensemble has lost data. At {time}, the connection {name} saw {count} znodes at zxid {zxid}.',
   filesLackIt: 'The collected files lack that transaction, and hold {count} znodes.',
   olderSinceThen: 'It has seen older data since then.',
-  orAddBackup: 'If there are none, add a backup with `--verify PATH`.',
-  orAddBackupInConsole: 'If there are none, add a backup as evidence.',
+  orAddBackup: 'If there are no newer files, add a backup with `--verify PATH`.',
+  orAddBackupInConsole: 'If there are no newer files, add a backup as evidence.',
   findNewerData:
     'Look for the newer files: a volume in `/etc/fstab` that is not mounted at {folders}, or an earlier `dataDir` or `dataLogDir`. Stop any running server, and then mount the volume or correct the setting.',
-  servesOlderData: 'Clients of {servers} now get that older data.',
+  servesOlderData: 'Clients of {servers} now get older data than before.',
   unmounted:
     'The volume {volume} is not mounted on {servers}, although `/etc/fstab` or a mount unit lists it.',
   servesBelowMount: 'Clients of {servers} now get the data that lies below the mount point.',

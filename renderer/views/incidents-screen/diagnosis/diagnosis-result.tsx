@@ -47,13 +47,15 @@ export const DiagnosisResult = memo(function DiagnosisResult({
       <StepList steps={missing.map(withOutcome)} />
     </Section>
   );
+  // A failed verification, such as a loss of data, matters more than a cause that has ended.
+  const isOnlyUnverified = verdict !== 'active' && diagnosis.isVerified === false;
   return (
     <div className="mx-auto flex w-full max-w-[90rem] flex-col gap-3">
       <p
         role="status"
         className={isSummaryRepeated(diagnosis) ? 'sr-only' : 'flex gap-2 px-1 text-md font-medium'}
       >
-        {verdictIcons[verdict]}
+        {verdictIcons[isOnlyUnverified ? 'active' : verdict]}
         <span className="min-w-0 break-words">
           <ServerText text={summary} />
         </span>
@@ -65,7 +67,7 @@ export const DiagnosisResult = memo(function DiagnosisResult({
           cause={cause}
           causes={causes}
           members={members}
-          isFirst={index === 0}
+          isFirst={index === 0 && !isOnlyUnverified}
         />
       ))}
       {risks.length > 0 && (

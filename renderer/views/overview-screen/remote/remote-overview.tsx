@@ -87,7 +87,7 @@ function Picture({ remote }: { readonly remote: RemoteEnsembleView }) {
 function AcceptLoss() {
   const t = useTranslate();
   return (
-    <div className="mt-1 shrink-0 *:text-xs!">
+    <div className="my-1 shrink-0 *:text-xs!">
       <ConfirmButton
         name="remote.dismissLoss"
         input={{}}
