@@ -1,3 +1,5 @@
+import { rmSync } from 'node:fs';
+import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { assert, expect, it } from 'vitest';
 import { examinePaths } from '#features/production/outage/diagnosis/worker/diagnose.ts';
@@ -10,9 +12,11 @@ import { lossAfter, observationAt, savedConnection } from '../observed-data/test
 import { withIncidentObservations } from './connection-observations.ts';
 import { Incident } from './incident-folder.ts';
 
+/** The client address of the collected server. */
+const address = '127.0.0.1:2';
 const seen = observationAt('0x100000014');
 const reach = {
-  hosts: [{ id: 'ssh://zk-1', name: 'zk-1' } as Host],
+  hosts: [{ id: 'local://', name: 'zk-1', container: null } as Host],
   runner: new ProgramRunner({ sudo: false, signal: new AbortController().signal } as HostOptions),
 };
 
@@ -22,11 +26,13 @@ function evidenceOf(count: number): string {
     create(first + index + 2, index + 2, index + 2),
   );
   const files = { ...snapshot(0), ...log(create(first + 1, 1, 1), ...rest), ...epochs('1', '1') };
-  return writeEvidence(collected([...serving(files), { files, mode: 'follower' }]));
+  return writeEvidence(
+    collected([...serving(files), { files, mode: 'follower' }], { client: address, host: hostname() }),
+  );
 }
 
-async function incidentOf({ areFilesSupplied = false } = {}) {
-  const { home, record } = await savedConnection({ hosts: ['ssh://zk-1'] });
+async function incidentOf({ areFilesSupplied = false, servers = '127.0.0.1:1' } = {}) {
+  const { home, record } = await savedConnection({ servers, hosts: ['local://'] });
   const incident = Incident.create(join(home, 'incidents'), areFilesSupplied ? { connection: 'orders' } : {});
   async function examine(count: number, { confirmed = [] as string[], isDryRun = false } = {}) {
     const observing = await withIncidentObservations((path, choices) => examinePaths([path], choices), {
@@ -40,7 +46,7 @@ async function incidentOf({ areFilesSupplied = false } = {}) {
     assert(examined.ok);
     return examined.value.diagnosis;
   }
-  return { record, examine };
+  return { home, record, examine };
 }
 
 it('verifies files that have what the connection has seen', async () => {
@@ -83,4 +89,23 @@ it("neither applies a loss to another ensemble's files, nor ends it because of t
   record.update({ loss: lossAfter(seen), serverList: ['other:2888'] });
   expect([(await examine(3)).isVerified, (await examine(20)).isVerified]).toEqual([true, true]);
   expect(record.read().loss?.before).toEqual(seen);
+});
+
+it('ignores a connection that still lists these hosts, but has observed another ensemble', async () => {
+  const { record, examine } = await incidentOf();
+  record.update({ latest: seen, serverList: ['other:2888'] });
+  expect([(await examine(3)).isVerified, record.read().loss]).toEqual([true, null]);
+});
+
+it('uses a connection with the addresses of these servers, also after their server list has changed', async () => {
+  const { record, examine } = await incidentOf({ servers: address });
+  record.update({ latest: seen, serverList: ['other:2888'] });
+  expect((await examine(3)).isVerified).toBe(false);
+});
+
+it('keeps the loss that a removed connection has found', async () => {
+  const { home, record, examine } = await incidentOf({ servers: address });
+  record.addLoss(lossAfter(seen), null);
+  rmSync(join(home, 'connections.json'));
+  expect(String((await examine(3)).verification)).toMatch(/^Not verified.*orders saw 358 znodes/);
 });

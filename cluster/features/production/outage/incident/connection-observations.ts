@@ -8,13 +8,19 @@ import type { ConnectionView } from '#api/remote/connections.ts';
 import { hex } from '#base/ids.ts';
 import { timestampText } from '#base/timestamp.ts';
 import { ConnectionStore } from '#features/production/connections/connection-store.ts';
+import { defaultSettings } from '#features/production/connections/connection-target.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { monitoringMessages } from '#i18n/messages/monitoring.en.ts';
 import { type ConnectionFacts, isAboutServers } from '../diagnosis/situation/observed-signs.ts';
 import { connectionsOf } from '../hosts/connection-match.ts';
 import type { Host } from '../hosts/host.ts';
 import type { ProgramRunner } from '../hosts/program-runner.ts';
-import { newestZnode, type Observation, ObservationRecord } from '../observed-data/observation-record.ts';
+import {
+  newestZnode,
+  type Observation,
+  ObservationRecord,
+  observersOfLosses,
+} from '../observed-data/observation-record.ts';
 import { olderDataLoss } from '../repair-plan/older-data.ts';
 import { isServing } from '../repair-plan/predicates.ts';
 import type { ReachedZxid } from '../repair-plan/reached-zxid.ts';
@@ -27,6 +33,8 @@ type Examine = RecoveryEnvironment['examine'];
 
 interface Observer {
   readonly connection: ConnectionView;
+  /** The connection has found a loss, and has since been removed or edited to name other servers. */
+  readonly isFormer: boolean;
   readonly record: ObservationRecord;
   /** The last observation of each epoch before the first collection. A later one can be ahead of the files. */
   readonly seen: readonly Observation[];
@@ -64,15 +72,19 @@ export async function withIncidentObservations(
 export async function withObservations(examine: Examine, options: Options): Promise<Examine> {
   const { reach, notify } = options;
   const all = await readObservers(options);
-  const ofHosts = new Set<Observer>();
+  const [ofHosts, ofAddresses] = [new Set<Observer>(), new Set<Observer>()];
   return async (folder, choices) => {
     const unmatched = all.filter((it) => !ofHosts.has(it));
-    for (const observer of reach ? await observersOfHosts(unmatched, reach, folder) : [])
-      ofHosts.add(observer);
+    const matched = reach ? await observersOfHosts(unmatched, reach, folder) : [];
+    for (const observer of matched) ofHosts.add(observer);
+    // After an edit of its addresses, a connection can still list the hosts of its former ensemble.
+    for (const observer of reach ? await observersOfHosts(matched, reach, folder, { hosts: [] }) : [])
+      ofAddresses.add(observer);
     const own = all
-      .filter((it) => ofHosts.has(it) || it.connection.name === options.connection)
+      .filter((it) => ofHosts.has(it) || (!it.isFormer && it.connection.name === options.connection))
       .map((observer) => {
-        const serverList = ofHosts.has(observer) ? [] : observer.record.read().serverList;
+        const isCertain = ofAddresses.has(observer) && !observer.isFormer;
+        const serverList = isCertain ? [] : observer.record.read().serverList;
         return { observer, facts: { ...factsOf(observer, options), serverList, areFilesSupplied: !reach } };
       });
     const examined = await examine(folder, { ...choices, observed: own.map(({ facts }) => facts) });
@@ -111,13 +123,19 @@ async function readObservers({
 }: Pick<Options, 'home' | 'notify'>): Promise<readonly Observer[]> {
   const saved = new ConnectionStore(join(home, 'connections.json')).all();
   if (!saved.ok) notify(monitoringMessages.recordUnusable({ problem: saved.error.what }));
-  const observers = (saved.ok ? saved.value : []).map(async (connection) => {
+  async function open(connection: ConnectionView, isFormer: boolean): Promise<Observer> {
     const record = await ObservationRecord.open(home, connection);
-    const { latest, earlier, identity } = record.read();
-    const seen = [...earlier, ...(latest === null ? [] : [latest])];
-    return identity.addresses.length > 0 || record.isUnreadable ? { connection, record, seen } : [];
-  });
-  return (await Promise.all(observers)).flat();
+    const { latest, earlier } = record.read();
+    return { connection, isFormer, record, seen: [...earlier, ...(latest === null ? [] : [latest])] };
+  }
+  const current = await Promise.all((saved.ok ? saved.value : []).map((it) => open(it, false)));
+  const former = await Promise.all(
+    observersOfLosses(home).map((it) => open({ ...defaultSettings(it.servers), ...it }, true)),
+  );
+  return [
+    ...current.filter(({ record }) => record.read().identity.addresses.length > 0 || record.isUnreadable),
+    ...former.filter(({ record }) => !current.some((it) => it.record.hasSameFile(record))),
+  ];
 }
 
 /** A connection that only may lead to these servers is left out, because its zxid would mean nothing on others. */
@@ -125,13 +143,16 @@ async function observersOfHosts(
   observers: readonly Observer[],
   { hosts, runner }: Reach,
   folder: string,
+  changes: Partial<ConnectionView> = {},
 ): Promise<readonly Observer[]> {
   if (observers.length === 0) return [];
-  const connections = observers.map(({ connection }) => connection);
+  const connections = observers.map(({ connection }) => ({ ...connection, ...changes }));
   const matches = await Promise.all(
     hosts.map((host) => connectionsOf({ host, collection: join(folder, host.name) }, connections, runner)),
   );
-  return observers.filter(({ connection }) => matches.some(({ certain }) => certain.includes(connection)));
+  return observers.filter((_, index) =>
+    matches.some(({ certain }) => certain.some((it) => it === connections[index])),
+  );
 }
 
 /** The decisions of the incident have dealt with everything that was served before it installed other data. */

@@ -50,9 +50,14 @@ const observation = z.object({
 });
 export type Observation = z.infer<typeof observation>;
 
+const observer = z.object({ id: z.string(), name: z.string(), servers: z.string(), ssh: z.string() });
+type Observer = z.infer<typeof observer>;
+
 const content = z.object({
   format: z.literal(1),
   identity: serverIdentity,
+  /** The connection that has last changed the record, with the settings that it had then. */
+  observer: observer.nullable().default(null),
   /** The quorum addresses in the ensemble's server list, as `HOST:PORT`. Empty if the list is unknown. */
   serverList: z.array(z.string()).readonly(),
   latest: observation.nullable(),
@@ -68,6 +73,7 @@ type Observed = z.infer<typeof content>;
 const nothing: Observed = {
   format: 1,
   identity: noIdentity,
+  observer: null,
   serverList: [],
   latest: null,
   earlier: [],
@@ -75,6 +81,7 @@ const nothing: Observed = {
   accepted: null,
 };
 
+const folderName = 'observations';
 const earlierEpochsMax = 16;
 /** An open console polls several times a second, and each write needs an `fsync`. */
 const writeDelayMs = 1_000;
@@ -83,27 +90,35 @@ const writeDelayMs = 1_000;
 export const newestZnode = ({ sample }: Observation): SampledZnode | undefined =>
   sample.filter(({ mzxid }) => mzxid > 0).sort((a, b) => b.mzxid - a.mzxid)[0];
 
-/** Returns the first readable record in the folder that passes the test. */
-function findRecord(folder: string, test: (stored: Observed, file: string) => boolean): string | undefined {
+function readableRecords(folder: string) {
   return (existsSync(folder) ? readdirSync(folder).sort() : [])
     .filter((name) => name.endsWith('.json'))
     .map((name) => join(folder, name))
-    .find((file) => {
+    .flatMap((file) => {
       const stored = readJson(file, content);
-      return stored.ok && stored.value !== null && test(stored.value, file);
+      return stored.ok && stored.value !== null ? { file, stored: stored.value } : [];
     });
 }
+
+const findRecord = (folder: string, test: (stored: Observed, file: string) => boolean) =>
+  readableRecords(folder).find(({ stored, file }) => test(stored, file))?.file;
+
+/** The connections that have found the open losses. They may since have been edited or removed. */
+export const observersOfLosses = (home: string): readonly Observer[] =>
+  readableRecords(join(home, folderName)).flatMap(({ stored }) => (stored.loss && stored.observer) ?? []);
 
 export class ObservationRecord {
   #file: string | null;
   readonly #identity: ServerIdentity;
+  readonly #observer: Observer | null;
   #value = nothing;
   #unsaved: { readonly latest: Observation; readonly timer: NodeJS.Timeout } | null = null;
   #readProblem: DisplayText | null = null;
   #writeProblem: DisplayText | null = null;
 
   /** Without a file, the record lasts only as long as this object. */
-  constructor(file: string | null = null, identity = noIdentity) {
+  constructor(file: string | null = null, identity = noIdentity, observer: Observer | null = null) {
+    this.#observer = observer;
     this.#file = file;
     this.#identity = identity;
   }
@@ -111,14 +126,19 @@ export class ObservationRecord {
   /** Finds the record of a connection's servers in Muster's home. Its file is created by the first change. */
   static async open(
     home: string,
-    connection: Pick<ConnectionView, 'id' | 'servers' | 'ssh'>,
+    connection: Pick<ConnectionView, 'id' | 'name' | 'servers' | 'ssh'>,
   ): Promise<ObservationRecord> {
-    const folder = join(home, 'observations');
+    const folder = join(home, folderName);
     const identity = await identityOf(connection);
     const key = [...identity.tunnels, ...identity.addresses.map(([spelled]) => spelled).sort()].join();
     const own = join(folder, `${createHash('sha256').update(key).digest('hex').slice(0, 16)}.json`);
     const found = existsSync(own) ? own : findRecord(folder, (it) => areSameServers(identity, it.identity));
-    return new ObservationRecord(found ?? own, identity);
+    const { id, name, servers, ssh = '' } = connection;
+    return new ObservationRecord(found ?? own, identity, { id, name, servers, ssh });
+  }
+
+  hasSameFile(other: ObservationRecord): boolean {
+    return this.#file === other.#file;
   }
 
   /** Why the file cannot be read or written. A loss could then go unreported. */
@@ -148,7 +168,8 @@ export class ObservationRecord {
     const stored = this.read();
     clearTimeout(this.#unsaved?.timer);
     this.#unsaved = null;
-    this.#value = { ...stored, ...changes, identity: mergeIdentities(stored.identity, this.#identity) };
+    const identity = mergeIdentities(stored.identity, this.#identity);
+    this.#value = { ...stored, ...changes, identity, observer: this.#observer };
     if (this.#file === null || this.#readProblem !== null) return;
     try {
       makeFolder(dirname(this.#file));
