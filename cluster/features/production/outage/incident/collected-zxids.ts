@@ -20,14 +20,18 @@ interface Store {
   /** Muster's home. */
   readonly home: string;
   readonly hosts: readonly Pick<Host, 'id' | 'name'>[];
+  /** The time of evidence that is examined again. A zxid that was found later is neither compared nor replaced. */
+  readonly collectedAtMs?: number;
 }
 
 const fileOf = (home: string, id: string) => join(home, 'checks', `${clusterIdOf([id])}.zxid.json`);
+const isLater = ({ atMs }: { readonly atMs: number }, collectedAtMs = Number.POSITIVE_INFINITY) =>
+  atMs > collectedAtMs;
 
 /** A zxid goes back only with `isVerified`, which shows that the loss was accepted or that there was none. */
 export function recordZxids(
   situation: RepairSituation,
-  { home, hosts }: Store,
+  { home, hosts, collectedAtMs }: Store,
   { isVerified }: { readonly isVerified: boolean },
 ): void {
   // The next incident has neither the decisions nor the copies of this one.
@@ -40,7 +44,8 @@ export function recordZxids(
     if (zxid === undefined) continue;
     const file = fileOf(home, id);
     const before = readDerived(file, record);
-    const found = before && before.zxid >= zxid && !isVerified ? before : { zxid, atMs: Date.now() };
+    const isKept = before && (isLater(before, collectedAtMs) || (before.zxid >= zxid && !isVerified));
+    const found = isKept ? before : { zxid, atMs: collectedAtMs ?? Date.now() };
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
     writeDerived(file, { ...found, accepted: accepted ?? before?.accepted ?? [] });
   }
@@ -57,7 +62,7 @@ export function withCollectedZxids(
     });
     const examined = await examine(folder, {
       ...choices,
-      collectedZxids: new Map(records),
+      collectedZxids: new Map(records.filter(([, found]) => !isLater(found, store.collectedAtMs))),
       confirm: [...(choices.confirm ?? []), ...records.flatMap(([, { accepted }]) => accepted)],
     });
     if (!examined.ok) return examined;

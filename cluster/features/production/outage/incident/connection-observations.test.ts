@@ -1,35 +1,19 @@
 import { rmSync } from 'node:fs';
-import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { assert, expect, it } from 'vitest';
 import { examinePaths } from '#features/production/outage/diagnosis/worker/diagnose.ts';
-import { create, first, log, snapshot } from '#features/shared/copies/testing/small-files.ts';
-import { collected, epochs, serving } from '../diagnosis/testing/collected.ts';
-import { writeEvidence } from '../diagnosis/testing/outages.ts';
 import type { Host, HostOptions } from '../hosts/host.ts';
 import { ProgramRunner } from '../hosts/program-runner.ts';
 import { lossAfter, observationAt, savedConnection } from '../observed-data/testing/observations.ts';
 import { withIncidentObservations } from './connection-observations.ts';
 import { Incident } from './incident-folder.ts';
+import { address, evidenceOf } from './testing/serving-evidence.ts';
 
-/** The client address of the collected server. */
-const address = '127.0.0.1:2';
 const seen = observationAt('0x100000014');
 const reach = {
   hosts: [{ id: 'local://', name: 'zk-1', container: null } as Host],
   runner: new ProgramRunner({ sudo: false, signal: new AbortController().signal } as HostOptions),
 };
-
-/** Three serving servers with that many transactions. */
-function evidenceOf(count: number): string {
-  const rest = Array.from({ length: count - 1 }, (_, index) =>
-    create(first + index + 2, index + 2, index + 2),
-  );
-  const files = { ...snapshot(0), ...log(create(first + 1, 1, 1), ...rest), ...epochs('1', '1') };
-  return writeEvidence(
-    collected([...serving(files), { files, mode: 'follower' }], { client: address, host: hostname() }),
-  );
-}
 
 async function incidentOf({ areFilesSupplied = false, servers = '127.0.0.1:1' } = {}) {
   const { home, record } = await savedConnection({ servers, hosts: ['local://'] });
@@ -46,13 +30,14 @@ async function incidentOf({ areFilesSupplied = false, servers = '127.0.0.1:1' } 
     assert(examined.ok);
     return examined.value.diagnosis;
   }
-  return { home, record, examine };
+  return { home, incident, record, examine };
 }
 
 it('verifies files that have what the connection has seen', async () => {
-  const { record, examine } = await incidentOf();
+  const { incident, record, examine } = await incidentOf();
   record.update({ latest: seen });
   expect([(await examine(20)).isVerified, record.read().loss]).toEqual([true, null]);
+  expect(incident.state.observers).toEqual(['c']);
 });
 
 it('gives the connection a loss that only the files show, and ends it with the decision in the incident', async () => {

@@ -70,7 +70,7 @@ export async function withIncidentObservations(
 
 /** Call it before the first collection. */
 export async function withObservations(examine: Examine, options: Options): Promise<Examine> {
-  const { reach, notify } = options;
+  const { reach, notify, incident } = options;
   const all = await readObservers(options);
   const [ofHosts, ofAddresses] = [new Set<Observer>(), new Set<Observer>()];
   return async (folder, choices) => {
@@ -80,8 +80,10 @@ export async function withObservations(examine: Examine, options: Options): Prom
     // After an edit of its addresses, a connection can still list the hosts of its former ensemble.
     for (const observer of reach ? await observersOfHosts(matched, reach, folder, { hosts: [] }) : [])
       ofAddresses.add(observer);
+    if (matched.length > 0)
+      incident?.update({ observers: [...ofHosts].map(({ connection }) => connection.id) });
     const own = all
-      .filter((it) => ofHosts.has(it) || (!it.isFormer && it.connection.name === options.connection))
+      .filter((it) => ofHosts.has(it) || isChosen(it, options))
       .map((observer) => {
         const isCertain = ofAddresses.has(observer) && !observer.isFormer;
         const serverList = isCertain ? [] : observer.record.read().serverList;
@@ -99,6 +101,13 @@ export async function withObservations(examine: Examine, options: Options): Prom
     return examined;
   };
 }
+
+/** Without the hosts, an incident uses the connections that it has found when it last reached them. */
+const isChosen = (
+  { connection: { id, name }, isFormer }: Observer,
+  { connection, reach, incident }: Options,
+) =>
+  (!isFormer && name === connection) || (reach === null && incident?.state.observers.includes(id) === true);
 
 /** Describes the losses that the connections of these collected hosts report. */
 export async function reportedLosses(

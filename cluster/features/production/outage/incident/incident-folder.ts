@@ -55,6 +55,10 @@ const incidentState = baseline.extend({
   /** `sources` has the sources as the user typed them, and `hosts` as they were resolved. */
   sources: texts,
   hosts: texts,
+  /** The name of each of the `hosts` in the evidence. */
+  hostNames: z.record(z.string(), z.string()).default({}),
+  /** The ids of the connections that were found to lead to these hosts. */
+  observers: texts,
   isClosed: z.boolean().default(false),
   /** Shows that it was created in this home, under this name. */
   owner: z.string().default(''),

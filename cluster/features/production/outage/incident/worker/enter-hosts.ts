@@ -63,7 +63,8 @@ export function enterHosts<End extends object>(
       const isNew = purpose === 'recovery' && incident.progress.value.latest === null;
       admitHosts(hosts, { incident, protection, isNew }, options);
     }
-    incident.update({ hosts: ids, sudo });
+    const hostNames = Object.fromEntries(hosts.map(({ id, name }) => [id, name]));
+    incident.update({ hosts: ids, hostNames, sudo });
     incident.progress.begin();
     for (const context of new Set(hosts.flatMap((host) => host.context ?? [])))
       operator.report(messages.context({ context }));

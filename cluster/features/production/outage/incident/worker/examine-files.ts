@@ -1,16 +1,20 @@
 /** Diagnoses evidence that is already in an incident's folder. It reaches no server. */
-import { renameSync } from 'node:fs';
+import { renameSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Outcome } from '#api/errors.ts';
 import { fail, ok } from '#base/result.ts';
 import { apiFailure } from '#control/console-server/failures.ts';
 import { examinePaths } from '#features/production/outage/diagnosis/worker/diagnose.ts';
+import { withCollectedZxids } from '#features/production/outage/incident/collected-zxids.ts';
 import { withIncidentObservations } from '#features/production/outage/incident/connection-observations.ts';
 import { findEmptiness } from '#features/production/outage/incident/empty-evidence.ts';
 import { decisionsOf, saveExamination } from '#features/production/outage/incident/examination.ts';
 import type { Incident } from '#features/production/outage/incident/incident-folder.ts';
 import type { IncidentTask } from '#features/production/outage/incident/jobs.ts';
+import { localEnsembleOf } from '#features/production/outage/incident/local-ensemble.ts';
 import { leavePlan } from '#features/production/outage/incident/manual-work.ts';
+import type { RecoveryEnvironment } from '#features/production/outage/incident/recovery-run.ts';
+import { withSavedDoubts } from '#features/production/outage/incident/saved-doubts.ts';
 import { concatText } from '#i18n/message.ts';
 import { incidentMessages as messages } from '#i18n/messages/incident.en.ts';
 
@@ -27,16 +31,7 @@ export async function examineFiles(
   progress.update({ activity: messages.reading });
   if (isNext) leavePlan(incident);
   const { state } = incident;
-  const examine = await withIncidentObservations(
-    (path, choices) =>
-      examinePaths([path], {
-        ...choices,
-        stopped: state.choices.stopped,
-        relativeTo: folder,
-        temporaryFolder: folder,
-      }),
-    { incident, reach: null, isDryRun: false, notify: (text) => progress.notify(text) },
-  );
+  const examine = await examinerOf(incident, join(folder, collection));
   const verify = backups.map((path) => join(folder, path));
   const examined = await examine(
     join(folder, collection),
@@ -66,4 +61,30 @@ export async function examineFiles(
     progress.end({ outcome: isClosed ? 'verified' : 'waiting', texts: [verification] });
   incident.update({ isClosed });
   return ok(null);
+}
+
+/** A decision or an added file must not make an incident forget what Muster knew when it collected the hosts. */
+function examinerOf(incident: Incident, collection: string) {
+  const { folder, progress, state, isOwn } = incident;
+  const read: RecoveryEnvironment['examine'] = (path, choices) =>
+    examinePaths([path], {
+      ...choices,
+      stopped: state.choices.stopped,
+      relativeTo: folder,
+      temporaryFolder: folder,
+    });
+  const hosts = isOwn ? Object.entries(state.hostNames).map(([id, name]) => ({ id, name })) : [];
+  const remembering = () => {
+    const store = { home: join(folder, '../..'), hosts, collectedAtMs: statSync(collection).mtimeMs };
+    return withSavedDoubts(
+      localEnsembleOf(state.sources) === null ? withCollectedZxids(read, store) : read,
+      incident,
+    );
+  };
+  return withIncidentObservations(hosts.length === 0 ? read : remembering(), {
+    incident,
+    reach: null,
+    isDryRun: false,
+    notify: (text) => progress.notify(text),
+  });
 }
