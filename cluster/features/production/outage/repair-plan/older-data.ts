@@ -166,7 +166,8 @@ export function olderDataLoss(situation: RepairSituation): OlderData | undefined
       ],
       ' ',
     ),
-    covers,
+    // A connection keeps only its last acceptance, and the logs show an earlier loss for a long time.
+    covers: [...new Set([...covers, ...idsOf(all, situation).covers])],
   };
 }
 

@@ -106,3 +106,16 @@ it('ends the loss with a decision in the incident or on the connection, and stil
   const again = situationOf({ ...lost, atMs: seenAtMs + 1 }, emptied, { confirmed: [id] });
   expect(openOlderData(again)).toBeDefined();
 });
+
+it('does not ask again about a refused client after the connection has accepted another loss', () => {
+  const refusal = {
+    kind: 'client',
+    zxid: 6 * first + 9,
+    atMs: null,
+    source: '',
+    isResynchronized: false,
+  } as const;
+  const { covers = [] } = olderDataLoss(situationOf({ ...refusal, isAccepted: true }, emptied)) ?? {};
+  expect(openOlderData(situationOf(refusal, emptied))).toBeDefined();
+  expect(openOlderData(situationOf(refusal, emptied, { confirmed: covers }))).toBeUndefined();
+});
