@@ -6,6 +6,7 @@ import { bugs as clients } from './guards/clients.js';
 import { bugs as copies } from './guards/copies.js';
 import { bugs as dataLoss } from './guards/data-loss.js';
 import { bugs as hosts } from './guards/hosts.js';
+import { bugs as observations } from './guards/observations.js';
 import { bugs as repair } from './guards/repair.js';
 import { bugs as secrets } from './guards/secrets.js';
 import { bugs as terminal } from './guards/terminal.js';
@@ -34,6 +35,7 @@ export const guardBugs = [
   ...clients,
   ...copies,
   ...dataLoss,
+  ...observations,
   ...hosts,
   ...repair,
   ...secrets,
