@@ -11,6 +11,8 @@ const restartObstacle = z.object({
   isConfirmable: z.boolean(),
   /** A rolling restart tries this on one server at a time without a confirmation, and guards the last server. */
   isTriedByRestart: z.boolean().optional(),
+  /** The settings on which the clients' access depends are known, so the last server needs no guard. */
+  keepsAccess: z.boolean().optional(),
   /** It concerns the clients with these credentials, so a request without them tests nothing. */
   credentials: z.enum(['tls', 'login']).optional(),
   /** The process listens on this port, and its next start may not. */

@@ -50,6 +50,8 @@ export const nextStartMessages = defineMessages('nextStart', {
   onlyInUse: 'Another server runs with these values, which does not show that clients can use it.',
   unseenRemoval:
     '`{file}` was edited after the start, and Muster has no earlier copy, so it cannot see whether a setting was removed. Compare it with its previous version.',
+  unreportedRemoval:
+    '`{file}` was edited after the start, and Muster has no earlier copy. It has compared the settings that the process reports, but cannot see whether another was removed. Compare it with its previous version.',
   unseenCommand:
     'The process has another limit of open files or another umask than its next start would get, and Muster has no earlier copy of {files}. Check whether the edit has removed `ulimit` or `umask`.',
   pendingUnit: 'The files of {unit} have changed, and systemd has not loaded them.',

@@ -44,7 +44,11 @@ it.each<[string, readonly ServerEvidence[], RegExp]>([
     [edited([], ...byPerson, 'recordedSettings=a=b')],
     /^yes/,
   ],
-  ['sees that in the AdminServer too', [edited([], ...byPerson, 'areSettingsCompared=yes')], /^yes/],
+  [
+    'cannot see a removed setting that the AdminServer does not report',
+    [edited([], ...byPerson, 'areSettingsCompared=yes')],
+    /^unknown.*whether another was removed/,
+  ],
   [
     'accepts a value that the AdminServer reports',
     [edited(['authProvider.1=A'], 'sameSettings=authProvider.1')],

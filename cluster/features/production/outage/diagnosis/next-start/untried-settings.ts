@@ -32,14 +32,17 @@ const loginSetting = /^(?:authProvider\.|sasl\.|kerberos\.)/;
 const configurationName = (server: Participant): string =>
   escapeControls(posix.basename(collected(server, 'config') ?? 'zoo.cfg'));
 
-/** Someone has edited the configuration, and neither an earlier check nor the AdminServer shows what the process read. */
-function mayHideRemoval(server: Participant): boolean {
+/** Someone has edited the configuration, and no earlier check shows what the process read. */
+function lacksEarlierCopy(server: Participant): boolean {
   const files = collected(server, 'editedFiles')?.split('\t') ?? [];
   return (
     ['config', 'startConfig'].some((name) => files.includes(collected(server, name) ?? '')) &&
-    ['recordedSettings', 'areSettingsCompared'].every((name) => collected(server, name) === undefined)
+    collected(server, 'recordedSettings') === undefined
   );
 }
+
+/** The AdminServer reports the settings for TLS and logins, but not all others, such as `localSessionsEnabled`. */
+const isPartlyCompared = (server: Participant) => collected(server, 'areSettingsCompared') !== undefined;
 
 /** A login gives no permission without its provider, so a server with logins has probably had that line. */
 function missingProvider(server: Participant): readonly string[] {
@@ -95,6 +98,12 @@ export function untriedSettingObstacles(server: Participant, ensemble: Ensemble)
       }),
     ),
     ...unseenObstacles(server, ensemble, unseen),
+    ...(lacksEarlierCopy(server) && isPartlyCompared(server)
+      ? untested(messages.unreportedRemoval({ file: configurationName(server) }), {
+          isTriedByRestart: true,
+          keepsAccess: true,
+        })
+      : []),
   ];
 }
 
@@ -108,7 +117,7 @@ const credentialsOf = (names: readonly string[]) =>
 function unseenObstacles(server: Participant, { servers }: Ensemble, unseen: readonly string[]): Obstacles {
   const peers = servers.filter((it) => hasResponded(it) && !isConfigurationEdited(it));
   const isOnPeer = (name: string) => peers.some((it) => valueIn(it, name) === valueIn(server, name));
-  const [file, isHidden] = [configurationName(server), mayHideRemoval(server)];
+  const [file, isHidden] = [configurationName(server), lacksEarlierCopy(server) && !isPartlyCompared(server)];
   const settings = [...unseen, ...(isHidden ? missingProvider(server) : [])].filter(
     (name) => !(name.startsWith('ssl.quorum.') && isOnPeer(name)),
   );

@@ -9,8 +9,8 @@ import type { Member } from '../../repair-plan/situation.ts';
 import type { CheckedEnsemble } from './restart-environment.ts';
 
 /** The effect on the clients is also unknown for a change that is certain, such as the loss of a security flag. */
-const isDoubt = ({ kind, safe, isConfirmable }: RestartObstacle) =>
-  isConfirmable && (safe === 'unknown' || kind === 'configuration');
+const isDoubt = ({ kind, safe, isConfirmable, keepsAccess }: RestartObstacle) =>
+  isConfirmable && !keepsAccess && (safe === 'unknown' || kind === 'configuration');
 
 export const hasUnknownChange = ({ obstacles }: CheckedServer): boolean => obstacles.some(isDoubt);
 

@@ -732,6 +732,13 @@ it('names the first server that gets the unknown change in its confirmation', as
   expect(String(texts)).toContain('tries this on zk-3 first');
 });
 
+it('needs no decision for an unknown that cannot cost the clients their access', async () => {
+  const { servers, environment } = withUnknownChange(() => [2]);
+  servers.obstaclesOf = () => [{ ...unknownChange, isTriedByRestart: true, keepsAccess: true }];
+  const { outcome } = await servers.restart({ ...environment, accept: async () => false });
+  expect([outcome, stopsIn(servers)]).toEqual(['verified', '132']);
+});
+
 it('does not take a slow rejection for a client that stays', async () => {
   const { servers, environment } = withUnknownChange(() => [1, 2]);
   let port = 0;
