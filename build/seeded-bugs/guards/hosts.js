@@ -282,8 +282,8 @@ const rows = [
   [
     'undo-omits-server',
     'an ending names every server that needs the undo',
-    'incident/restart/return-check.ts',
-    '[...servers, ...names]',
+    'incident/restart/restart-progress.ts',
+    '[...servers, ...others]',
     'servers',
     'incident/restart/divided-restart',
   ],

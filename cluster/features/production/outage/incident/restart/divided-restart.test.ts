@@ -79,28 +79,34 @@ async function divide(
   return { ensemble, ending, sparesLeader };
 }
 
-it.each(seeds)('protects the same last server in parts as in one command, with seed %i', async (seed) => {
-  const random = createSeededRandom(`divided ${seed}`);
-  const setup = drawSetup(random.fork('setup'), true);
-  const whole = prepare(setup, random);
-  whole.ensemble.edit(idsOf(setup));
-  await whole.ensemble.restart(whole.home, { selection: {} });
-  expect(whole.ensemble.unchanged).toContain(setup.leader);
+/** With these, a server that rejects the clients has an earlier version of the edit. */
+const seedsWithSecondEdit = [730_112, 910_095];
 
-  const { ensemble, ending, sparesLeader } = await divide(
-    setup,
-    random,
-    ({ outcome, texts, report }, { servers, unchanged }) => {
-      expect(unchanged).not.toEqual([]);
-      if (outcome !== 'failed') return;
-      const changed = servers.flatMap(({ id, hasChange }) => (hasChange ? `zk-${id}` : [])).join(', ');
-      expect(texts.map(String)).toContain(`To go back, undo the following on ${changed}.`);
-      expect(String(report?.state)).toContain(`Clients are locked out of ${changed}.`);
-    },
-  );
-  expect(ending.outcome).not.toBe('verified');
-  if (sparesLeader) expect(ensemble.unchanged).toContain(setup.leader);
-});
+it.each([...seeds, ...seedsWithSecondEdit])(
+  'protects the same last server in parts as in one command, with seed %i',
+  async (seed) => {
+    const random = createSeededRandom(`divided ${seed}`);
+    const setup = drawSetup(random.fork('setup'), true);
+    const whole = prepare(setup, random);
+    whole.ensemble.edit(idsOf(setup));
+    await whole.ensemble.restart(whole.home, { selection: {} });
+    expect(whole.ensemble.unchanged).toContain(setup.leader);
+
+    const { ensemble, ending, sparesLeader } = await divide(
+      setup,
+      random,
+      ({ outcome, texts, report }, { servers, unchanged }) => {
+        expect(unchanged).not.toEqual([]);
+        if (outcome !== 'failed') return;
+        const changed = servers.flatMap(({ id, hasChange }) => (hasChange ? `zk-${id}` : [])).join(', ');
+        expect(texts.map(String)).toContain(`To go back, undo the following on ${changed}.`);
+        expect(String(report?.state)).toContain(`Clients are locked out of ${changed}.`);
+      },
+    );
+    expect(ending.outcome).not.toBe('verified');
+    if (sparesLeader) expect(ensemble.unchanged).toContain(setup.leader);
+  },
+);
 
 it.each(seeds)('asks about a harmless change only while it is untested, with seed %i', async (seed) => {
   const random = createSeededRandom(`harmless ${seed}`);

@@ -77,6 +77,12 @@ export class RestartProgress {
     };
   }
 
+  /** These servers fail in the same way as that one, so they need the same undo. */
+  addToChangeOf(name: string, others: readonly string[]): void {
+    const { servers, changes } = this.changeOf(name);
+    this.saveApplied(name, changes, [...servers, ...others]);
+  }
+
   saveByHand(name: string): void {
     this.save({ byHand: [...new Set([...(this.state.byHand ?? []), name])] });
   }

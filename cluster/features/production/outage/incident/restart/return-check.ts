@@ -249,8 +249,7 @@ export class ReturnCheck {
     for (const peer of peers)
       if ((await accessLostOn(peer, { member, access }, this.#environment)).length > 0)
         names.push(nameOf(peer));
-    const { servers, changes } = this.#progress.changeOf(nameOf(member));
-    this.#progress.saveApplied(nameOf(member), changes, [...servers, ...names]);
+    this.#progress.addToChangeOf(nameOf(member), names);
     return names;
   }
 
@@ -269,16 +268,28 @@ export class ReturnCheck {
     return { ...end('failed', ...texts, messages.afterLoss({ servers: name })), hasLosses: true };
   }
 
-  /** The clients need not have tried every server with the change. One that keeps none of them is named too. */
+  /**
+   * The clients need not have tried every server with the change, so one that keeps none of them is named too. So is one
+   * that logs the same new rejection, because it may run with an earlier version of the edit.
+   */
   #endWithClientLoss(
     first: ClientLoss,
     { losses, stayed }: ClientFindings,
-    { processes }: CheckedEnsemble,
+    { processes, rejections }: CheckedEnsemble,
   ): RestartEnd {
     const name = nameOf(first.member);
     const seen = losses.map(({ member }) => nameOf(member));
     const keepsClients = (server: string) =>
       stayed.some(({ member, kind }) => nameOf(member) === server && kind === first.kind);
+    const former = this.#progress.state.clients?.rejections;
+    const recent = rejections.filter(
+      (it) => it.isRecent && it.isOfProcess && former?.includes(it.cause) === false,
+    );
+    const causes = recent.flatMap(({ server, cause }) => (seen.includes(server) ? cause : []));
+    this.#progress.addToChangeOf(
+      name,
+      recent.flatMap(({ server, cause }) => (causes.includes(cause) ? server : [])),
+    );
     const others = this.#progress
       .changeOf(name)
       .servers.filter((it) => !seen.includes(it) && !keepsClients(it));
