@@ -47,7 +47,7 @@ export const incidentMessages = defineMessages('incident', {
   checkingCopies: 'Reading the znodes of every server',
   evidenceEmpty: 'The new evidence says nothing about any server, so nothing in this incident has changed.',
   evidenceLacks: 'The new evidence says nothing about {servers}, so nothing in this incident has changed.',
-  unusedFile: '{file}: {reason}.',
+  unusedFiles: 'Muster could not use {files}.',
   collectOnceMore: 'Collect all servers again, and read the output of each command.',
   evidenceSetAside: 'These files are now in {folder}.',
   undiagnosed: 'Not yet diagnosed',

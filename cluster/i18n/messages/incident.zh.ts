@@ -47,7 +47,7 @@ export const incident: Translation<typeof incidentMessages> & ErrorTranslation<t
   checkingCopies: '正在读取每台服务器的 znode',
   evidenceEmpty: '新证据不含任何服务器的信息，因此此事故没有任何改变。',
   evidenceLacks: '新证据不含 {servers} 的信息，因此此事故没有任何改变。',
-  unusedFile: '{file}：{reason}。',
+  unusedFiles: 'Muster 无法使用 {files}。',
   collectOnceMore: '请重新收集所有服务器，并查看每条命令的输出。',
   evidenceSetAside: '这些文件现位于 {folder}。',
   undiagnosed: '尚未诊断',

@@ -1,6 +1,7 @@
 /** Recognizes new evidence that says too little to replace the conclusions from the earlier evidence. */
 import type { IncidentProgress } from '#api/outage/incidents.ts';
-import { concatText, type DisplayText, joinText } from '#i18n/message.ts';
+import { escapeControls } from '#base/command-text.ts';
+import { type DisplayText, joinText } from '#i18n/message.ts';
 import { incidentMessages as messages } from '#i18n/messages/incident.en.ts';
 import type { Examination } from '../diagnosis/analysis/analyze.ts';
 import type { Participant } from '../diagnosis/servers/ensemble.ts';
@@ -32,6 +33,7 @@ export function findEmptiness(
   const names = silent.map(({ label, id }) => label ?? String(id));
   const what =
     heard.length === 0 ? messages.evidenceEmpty : messages.evidenceLacks({ servers: joinText(names, ', ') });
-  const files = diagnosis.unrecognized.slice(0, filesNamedMax).map(messages.unusedFile);
-  return concatText`${what} ${joinText(files, ' ')} ${messages.collectOnceMore}`;
+  const files = diagnosis.unrecognized.slice(0, filesNamedMax).map(({ file }) => escapeControls(file));
+  const unused = files.length === 0 ? [] : [messages.unusedFiles({ files: joinText(files, ', ') })];
+  return joinText([what, ...unused, messages.collectOnceMore], ' ');
 }

@@ -328,7 +328,9 @@ it('changes no conclusion because of new evidence that is empty', async () => {
   expect(JSON.stringify(empty)).toContain('The added files are empty');
   await service.addFiles(writeEvidence({ 'zk-1.tar.gz': 'npm error' }), { id, role: 'next' });
   const { progress } = await settled(id);
-  expect(JSON.stringify(progress)).toContain('The new evidence says nothing about any server');
+  expect(JSON.stringify(progress)).toMatch(
+    /says nothing about any server[^"]*could not use [^"]*zk-1.tar.gz\. Collect/,
+  );
   expect([progress.latest, progress.title]).toEqual([before.progress.latest, before.progress.title]);
   expect(JSON.stringify(progress.plan)).toBe(JSON.stringify(before.progress.plan));
 });
