@@ -63,7 +63,7 @@ describe.skipIf(!findApache().ok)('a connection to Apache ZooKeeper', () => {
     clients.push(connected.value);
     const run = <Name extends CommandName>(name: Name, input: CommandInput<Name>) =>
       connected.value.command(name, input);
-    return { run, id: saved.value.id };
+    return { run, id: saved.value.id, connection };
   }
 
   function unwrap<Value>(response: Result<Value, unknown>): Value {
@@ -151,8 +151,9 @@ describe.skipIf(!findApache().ok)('a connection to Apache ZooKeeper', () => {
     unwrap(await write());
   });
 
-  it('responds before closing when it is reopened from its own console', async () => {
-    const { run, id } = await connect();
+  it('responds before closing when it is reopened from its own console after an edit', async () => {
+    const { run, id, connection } = await connect();
+    unwrap(await run('connection.save', { id, connection: { ...connection, environment: 'staging' } }));
     const opened = unwrap(await run('connection.open', { id, password: null, anew: true }));
     expect((await fetch(new URL('/', opened.address))).status).toBe(404);
     await expect.poll(async () => (await run('timeline.read', { after: 0 })).ok, pollOptions).toBe(false);
