@@ -13,6 +13,8 @@ export const planMessages = defineMessages('plan', {
   onClient: 'On the client’s host',
   newest: 'The newest data, up to zxid {zxid}, is on {servers}.',
   newestSoFar: 'Of the data in the evidence, the newest, up to zxid {zxid}, is on {servers}.',
+  newestOfServers:
+    'An earlier copy has writes that the servers lack. Their own newest data, up to zxid {zxid}, is on {servers}.',
   newestSplit: 'No server has all the data, because the servers have accepted different writes.',
   newestUnknown: 'The evidence does not show where the newest data is.',
   newestInCopy: 'No server has any data, so the newest is in an earlier copy.',

@@ -14,6 +14,8 @@ export const plan: Translation<typeof planMessages> = {
   onClient: '在客户端主机上',
   newest: '最新的数据（截至 zxid {zxid}）位于{servers}。',
   newestSoFar: '在证据包含的数据中，最新的（截至 zxid {zxid}）位于{servers}。',
+  newestOfServers:
+    '较早的副本中有各服务器缺少的写入。服务器自身最新的数据（截至 zxid {zxid}）位于{servers}。',
   newestSplit: '各服务器接受了不同的写入，因此没有一台拥有全部数据。',
   newestUnknown: '证据无法表明最新的数据在哪里。',
   newestInCopy: '没有任何服务器有数据，因此最新的数据在较早的副本中。',

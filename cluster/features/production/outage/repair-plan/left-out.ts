@@ -56,9 +56,9 @@ export const unheldRanges = (situation: RepairSituation): readonly IndexRange[] 
 
 /** After an import, only a comparison of the trees shows that nothing is missing. A saved import is not compared again. */
 function outcomeOf(branch: HeldBranch, { givenUp, confirmed }: RepairSituation) {
-  const { doubt, to, endId, lacksChanges, isContinuation } = branch;
+  const { doubt, to, writes, endId, lacksChanges, isContinuation } = branch;
   if (doubt === null) return 'proposalsLeftOut';
-  if (!includesIndex(givenUp, to) || confirmed.includes(endId)) return 'leftOut';
+  if (writes.length === 0 || !includesIndex(givenUp, to) || confirmed.includes(endId)) return 'leftOut';
   return lacksChanges || isContinuation || confirmed.includes(importedIdOf(endId))
     ? 'partlyLeftOut'
     : 'imported';

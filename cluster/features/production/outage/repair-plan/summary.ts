@@ -6,6 +6,7 @@ import { membershipPlanMessages } from '#i18n/messages/membership-plan.en.ts';
 import { planMessages as messages } from '#i18n/messages/plan.en.ts';
 import type { ChosenRepair } from './choose-repair.ts';
 import { leftOutBy } from './left-out.ts';
+import { openDiscrepancies } from './losses.ts';
 import { memberName, memberNames } from './names.ts';
 import { isServing, missingFrom, reachedZxid, wasCopiedLater } from './predicates.ts';
 import type { Member, RepairSituation } from './situation.ts';
@@ -56,8 +57,11 @@ function dataTexts({ kind }: ChosenRepair, situation: RepairSituation): readonly
     return [messages.newestInMemory({ servers: memberNames(newest) })];
   const best = newest[0]?.data.files;
   const found = { servers: memberNames(newest), zxid: hex(best === undefined ? 0 : reachedZxid(best)) };
-  const where =
-    copies.length === situation.members.length ? messages.newest(found) : messages.newestSoFar(found);
+  const lacksEarlier =
+    openDiscrepancies(situation).length > 0 &&
+    situation.earlier?.copies.some((it) => best !== undefined && missingFrom(best, it).writes > 0);
+  const ofServers = copies.length === situation.members.length ? messages.newest : messages.newestSoFar;
+  const where = (lacksEarlier ? messages.newestOfServers : ofServers)(found);
   const isInCopy =
     copies.length === situation.members.length && situation.earlier?.copies.some((it) => it.lastZxid > 0);
   const withoutData = isInCopy ? messages.newestInCopy : messages.newestUnknown;

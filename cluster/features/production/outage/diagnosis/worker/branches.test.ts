@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
 import {
   collected,
   epochs,
@@ -9,9 +9,13 @@ import {
   diagnoseAt,
   diagnoseFiles,
   fixturePath,
+  writeEvidence,
 } from '#features/production/outage/diagnosis/testing/outages.ts';
+import { leftOutTexts } from '#features/production/outage/repair-plan/left-out.ts';
+import type { CopyBranch } from '#features/production/outage/repair-plan/situation.ts';
 import type { Files } from '#features/shared/copies/testing/recording.ts';
 import { create, first, log, second, snapshot } from '#features/shared/copies/testing/small-files.ts';
+import { examinePaths } from './diagnose.ts';
 
 const [shared, lost, later] = [create(first + 1, 1), create(first + 2, 2), create(second + 1, 2)];
 const current = { ...snapshot(0), ...log(shared), ...log(later), ...epochs('2', '2') };
@@ -47,4 +51,28 @@ it('offers the writes in an old log of a serving member, and stops no server for
   const { plan } = await diagnoseFiles(files);
   const id = plan?.choices?.find(({ kind }) => kind === 'import')?.id ?? '';
   expect(outline(await diagnoseFiles(files, { confirm: [id] }))).toBe('repair: export import verify');
+});
+
+it('does not call the data of the servers the newest while an earlier copy has further writes', async () => {
+  const earlier = collected([{ files: { ...snapshot(first + 2, shared, lost), ...log(shared, lost) } }]);
+  const verify = [writeEvidence(earlier)];
+  const { plan } = await diagnoseFiles(collected(serving(current)), { verify });
+  expect(plan?.summary.filter((it) => String(it).includes('newest')).map(String)).toEqual([
+    expect.stringMatching(/^An earlier copy has writes that the servers lack/),
+  ]);
+});
+
+it('does not call transactions without writes imported', async () => {
+  const files = collected([...serving(current), { files: rejoined(log(shared, lost)), mode: 'follower' }]);
+  const examined = await examinePaths([writeEvidence(files)], {});
+  assert(examined.ok);
+  const situation = { ...examined.value.context, givenUp: [{ from: first + 2, to: first + 2 }] };
+  const branch = situation.members.flatMap(({ data }) => data.files?.branches ?? [])[0];
+  const textWith = (changes: Partial<CopyBranch>) => {
+    Object.assign(branch ?? {}, changes);
+    return leftOutTexts(situation, { isFinal: true }).join(' ');
+  };
+  expect(textWith({})).toContain('is left out, apart from any change that was imported');
+  expect(textWith({ lacksChanges: false })).toContain('is in service under a new zxid');
+  expect(textWith({ writes: [] })).toContain('of zk-3 is left out (0x100000002).');
 });
