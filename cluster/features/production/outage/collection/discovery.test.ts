@@ -162,6 +162,14 @@ describe('the release of a stopped server', { tags: ['linux'] }, () => {
     ['3.4.14', { 'zk/zookeeper-3.4.14.jar': '' }],
     ['3.9.3', { 'zk/lib/zookeeper-3.9.3.jar': '', 'zk/lib/zookeeper-jute-3.9.2.jar': '' }],
     ['3.5.6', { 'zk/bin/zkEnv.sh': 'CLASSPATH="/ROOT/jars/*"', 'jars/zookeeper-3.5.6.jar': '' }],
+    [
+      undefined,
+      {
+        'zk/zookeeper-3.4.14.jar': '',
+        'zk/conf/java.env': 'CLASSPATH=/ROOT/new/*',
+        'new/zookeeper-3.8.0.jar': '',
+      },
+    ],
     [undefined, { 'zk/lib/zookeeper-3.9.3.jar': '', 'zk/zookeeper-3.4.14.jar': '' }],
   ])('is %s with the files %j', async (release, files) => {
     expect((await imitate({ ...installation, ...files }).collect({ config }))['libraryVersion']).toBe(

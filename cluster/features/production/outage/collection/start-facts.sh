@@ -74,7 +74,7 @@ check_unit() {
 # Prints the release of the installed jar, unless there are several. A class path is read, but no script is run.
 installed_release() {
   script=${start_script:-$(command -v zkServer.sh)} && root=${script%/bin/*} || return 0
-  listed=$(sed -n 's/^\(export \)\{0,1\}CLASSPATH=//p' "$root/bin/zkEnv.sh" "${config%/*}/environment" | tr ":\"'" '\n\n\n' | grep '^/')
+  listed=$(sed -n 's/^\(export \)\{0,1\}CLASSPATH=//p' "$root/bin/zkEnv.sh" "${config%/*}/environment" "${config%/*}/java.env" | tr ":\"'" '\n\n\n' | grep '^/')
   releases=$(for jar in "$root"/*.jar "$root"/lib*/*.jar $listed; do
     case $jar in */zookeeper.jar | */zookeeper-[0-9]*.jar) ;; *) continue ;; esac
     # A package has a second name for its jar, with the release in it.
