@@ -179,7 +179,10 @@ export function lostWritesCase(seed: number): RepairCase {
   return {
     name: `lost-${seed}`,
     description: JSON.stringify(outage),
-    ...{ voters, hasLogVolume, release, chooses },
+    voters,
+    hasLogVolume,
+    release,
+    chooses,
     confirms: true,
     configure: (zk) => zk.configure(zk.ids, { syncLimit, forceSync: loss === 'unsynced' ? 'no' : null }),
     breakServers: (hosts) => run.breakServers(hosts),

@@ -1,22 +1,23 @@
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { incidentProgress, type RunEnding } from '#api/outage/incidents.ts';
+import type { RunEnding } from '#api/outage/incidents.ts';
+import { sampleIncident } from '#renderer/store/testing/sample-incident.ts';
 import { noon, sampleRemote } from '#renderer/store/testing/samples.ts';
 import { ScriptedConsole } from '../../testing/scripted-console.tsx';
 import './remote-overview.tsx';
 
 const servers = [1, 2, 3].map((id) => ({
-  ...{ name: `zk-${id}`, id, mode: 'follower' },
-  ...{ safe: 'yes', obstacles: [], pendingChanges: [] },
+  name: `zk-${id}`,
+  id,
+  mode: 'follower',
+  safe: 'yes',
+  obstacles: [],
+  pendingChanges: [],
 }));
 
 const restartWith = (ending: RunEnding | null) => ({
   check: { checkedAtMs: noon, isSafe: true, servers, risks: [] },
-  incident: {
-    ...{ id: 'a', title: 'Restart', connection: 'orders', createdAtMs: noon, state: 'open', folder: '/a' },
-    ...{ origin: 'own', sources: [], sudo: false, protectedName: null, choices: {}, values: {} },
-    ...{ run: 'none', progress: incidentProgress.parse({ ending }), rehearsal: null },
-  },
+  incident: sampleIncident({ ending }),
 });
 
 it('includes the servers that need an undo in the next restart, until the operator leaves them out', async () => {
