@@ -53,7 +53,7 @@ interface Input {
   readonly files: readonly string[];
   /** What the servers of a connection have just answered. */
   readonly remote: RemoteStatus | null;
-  /** The hosts that are collected. */
+  /** The hosts from which the evidence is collected. */
   readonly reach: Reach | null;
 }
 

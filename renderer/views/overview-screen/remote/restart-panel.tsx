@@ -128,7 +128,7 @@ export function RestartPanel({ remote }: { readonly remote: RemoteEnsembleView }
   );
 }
 
-/** The servers that the operator leaves out. A new ending includes those again that need its undo. */
+/** Tracks the servers that the operator excludes. A failed restart reselects those that need an undo. */
 function useExcluded(undoOn: readonly string[] = []) {
   const [choice, setChoice] = useState<{ names: readonly string[]; undoOn: string }>({
     names: [],

@@ -180,7 +180,7 @@ export class ObservationRecord {
     }
   }
 
-  /** Saves an observation that continues the last one. Within an epoch, the write is delayed. */
+  /** Records a later observation of the same history. The file is written with a delay if the epoch is unchanged. */
   advance(latest: Observation): void {
     const { latest: last, earlier } = this.read();
     if (last === null) this.update({ latest });

@@ -107,7 +107,7 @@ async function withNextPlan(repair: Decided, situation: RepairSituation): Promis
     };
   if (!situation.confirmed.includes(loss.id)) return repair;
   const { decision, reasons, survivor, loss: open } = next;
-  // The id of a recovery changes with each write, and its outline does not.
+  // The recovery's id changes with each write, so the confirmation uses an id that is stable while servers run.
   const { recovery } = await computeFacts(stopped);
   const id = recovery !== null && open?.id === recovery.plan.id ? recoveryOutline(recovery) : open?.id;
   return {

@@ -239,7 +239,7 @@ const newestChange = (paths: readonly string[], files: HostFiles): number =>
     ...paths.map((path) => files.status(path)).map((it) => (it?.kind === 'file' ? it.changedAt : 0)),
   );
 
-/** A removed `ulimit` or `umask` shows in a process that has other values than its unit, or a new login, would give it. */
+/** Detects a removed `ulimit` or `umask` by comparing the process's values with those of its unit or a new login. */
 function hasOtherInheritance({ files: { facts } }: NextStart): boolean {
   const [running, next] = [
     facts.record('inherited'),

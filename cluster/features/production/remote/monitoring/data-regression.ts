@@ -69,7 +69,7 @@ export class RegressionDetector {
     this.#observe(last, next, last && (found ?? this.#lostZnodes(last, next)));
   }
 
-  /** The connection omits the leader. A follower can lag, so its zxid counts only if it is later in the same epoch. */
+  /** Used if the connection omits the leader. A follower can lag, so only a higher zxid of the same epoch counts. */
   #followFollowers(servers: readonly PolledServer[], last: Observation): void {
     const [newest] = ownServers(servers)
       .flatMap((server) => servingStats(server) ?? [])

@@ -15,7 +15,7 @@ export interface IneffectiveLine {
   readonly text: DisplayText;
 }
 
-/** The lines for which a later one gives another value. */
+/** Returns the lines of the configuration that a later line overrides with a different value. */
 const replacedLines = (server: Participant) =>
   documentsOf(server, 'configuration')
     .flatMap(({ assignments }) => assignments)

@@ -65,7 +65,7 @@ function reportedChanges(server: Participant) {
     subject: subjectOf(server, fact),
     doubt: fact in rules ? rules[fact] : nextStartMessages.unjudgedChange,
     credentials: credentialsOf(server, fact),
-    // Without this fact, the file is as it was, and the configuration names another.
+    // If the file itself has not changed, the change is in the setting that gives its path.
     setting: reported.includes(fact) ? undefined : settingOfFile[fact],
   }));
 }

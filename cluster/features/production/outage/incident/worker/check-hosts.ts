@@ -38,7 +38,7 @@ interface CheckRequest extends Credentials {
   readonly signal: AbortSignal;
   /** Whether the check may start a trial server. */
   readonly withTrial?: boolean | undefined;
-  /** With it, the risks include a loss of data that a saved connection of these hosts reports. */
+  /** If a runner is given, the risks include any data loss that a saved connection to these hosts reports. */
   readonly runner?: ProgramRunner;
   readonly operator: { report(text: DisplayText): void };
   readonly onProgress?: (text: DisplayText) => void;
