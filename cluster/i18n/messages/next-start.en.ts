@@ -53,7 +53,7 @@ export const nextStartMessages = defineMessages('nextStart', {
   unreportedRemoval:
     '`{file}` was edited after the start, and Muster has no earlier copy. It has compared the settings that the process reports, but cannot see whether another was removed. Compare it with its previous version.',
   unseenCommand:
-    'The process has another limit of open files or another umask than its next start would get, and Muster has no earlier copy of {files}. Check whether the edit has removed `ulimit` or `umask`.',
+    'Muster has no copy of {files} from before the edit, so it cannot see whether a command, such as `ulimit`, was removed. Compare the two versions.',
   pendingUnit: 'The files of {unit} have changed, and systemd has not loaded them.',
   pendingJars: 'Its libraries have changed.',
   addedSetting: 'The setting `{line}` is added.',

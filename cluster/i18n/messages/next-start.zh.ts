@@ -47,7 +47,7 @@ export const nextStart: Translation<typeof nextStartMessages> = {
   unreportedRemoval:
     '`{file}` 在启动后被编辑过，而 Muster 没有更早的副本。它已比较进程报告的设置，但看不出是否有其他设置被删除。请与它的上一个版本比较。',
   unseenCommand:
-    '该进程的打开文件数上限或 umask 与下次启动时将得到的不同，而 Muster 没有 {files} 的更早副本。请检查这次编辑是否删除了 `ulimit` 或 `umask`。',
+    'Muster 没有 {files} 在编辑前的副本，因此看不出是否有命令（例如 `ulimit`）被删除。请比较这两个版本。',
   pendingUnit: '{unit} 的文件已更改，但 systemd 尚未加载它们。',
   pendingJars: '它的库已更改。',
   addedSetting: '将添加设置 `{line}`。',

@@ -33,11 +33,6 @@ ancestors() {
 
 show_unit() { bounded 10 'program systemctl' systemctl show -p "$1" "$2"; }
 
-# inherited PID prints the hard limit of open files and the umask, as systemd names them.
-inherited() {
-  sed -En 's/^Max open files +[^ ]+ +([^ ]+).*/LimitNOFILE=\1/p; s/^Umask:[[:space:]]*/UMask=/p' "/proc/$1/limits" "/proc/$1/status"
-}
-
 describe_process() {
   record arguments cat "/proc/$pid/cmdline"
   record environment as_server cat "/proc/$pid/environ"
@@ -51,12 +46,10 @@ describe_process() {
   record account bounded 5 'user database' getent passwd "$user_id"
   record availableKiB memory_kib MemAvailable left
   record system uname -a
-  record inherited inherited "$pid"
-  record ownInherited inherited $$
   record ephemeralPorts cat /proc/sys/net/ipv4/ip_local_port_range
   [ -z "$login_user" ] || record login bounded 10 'program sudo' sh -c "$as_user" "$login_user" sh -c 'tr "\000" "\001" </proc/$$/environ'
   [ -n "$unit" ] || return 0
-  record unit show_unit FragmentPath,DropInPaths,NeedDaemonReload,LoadState,LimitNOFILE,UMask "$unit"
+  record unit show_unit FragmentPath,DropInPaths,NeedDaemonReload,LoadState "$unit"
   record managerEnvironment bounded 10 'program systemctl' systemctl show-environment
 }
 

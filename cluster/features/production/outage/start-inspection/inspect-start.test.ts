@@ -14,14 +14,12 @@ describe('a start by a script', () => {
   });
 
   it.each([
-    ['LimitNOFILE=65536', false, '/opt/zk/conf/java.env'],
-    ['LimitNOFILE=65536', true, ''],
-    ['LimitNOFILE=4096', false, ''],
+    [false, '/opt/zk/conf/java.env'],
+    [true, ''],
   ])(
-    'finds a script that may have lost `ulimit` in a process with %s (checked before: %s)',
-    async (inherited, wasChecked, expected) => {
+    'finds an edited script that may have lost a command (checked before: %s)',
+    async (wasChecked, expected) => {
       const host = installedHost({ [env]: 'HEAP=64' });
-      host.records = { inherited, ownInherited: 'LimitNOFILE=4096' };
       if (wasChecked) await host.inspect();
       host.write(env, 'HEAP=512');
       expect((await host.inspect())['unseenScripts']).toBe(expected);

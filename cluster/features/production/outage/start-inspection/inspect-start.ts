@@ -10,7 +10,7 @@ import { type CheckedCommand, checkCommand } from './check-command.ts';
 import { isTriedSetting, propertyIn, securityName, sortFlags } from './flags.ts';
 import { type GivenSupervisor, startScriptOf } from './follow-start.ts';
 import { HostFacts, HostFiles } from './host-files.ts';
-import { type RunningProcess, runningProcess, variablesIn } from './running-process.ts';
+import { type RunningProcess, runningProcess } from './running-process.ts';
 import type { FactsRequest } from './scripts.ts';
 import { runTrial, type TrialCommand, type TrialHost, type TrialResult, trialMemoryKiBMin } from './trial.ts';
 
@@ -171,7 +171,7 @@ export class StartInspector {
       unwritableFolder: rewrites ? command.readOnlyFolder : undefined,
       unreadFiles: list(changes.unreadable),
       unfollowedFiles: list([...start.reader.reading.withUnknownInputs]),
-      unseenScripts: hasOtherInheritance(next) ? list(changes.unseen) : '',
+      unseenScripts: list(changes.unseen),
       newestInputAt: String(newestChange([...before('judgedFiles'), ...changes.inputs], files)),
       untriedSettings: [...server.settings, ...recorded, ...removed.map((name) => [name, ''])]
         .flatMap(([name, value]) => (isTriedSetting(`${name}=${value}`) ? [] : name))
@@ -238,15 +238,6 @@ const newestChange = (paths: readonly string[], files: HostFiles): number =>
     0,
     ...paths.map((path) => files.status(path)).map((it) => (it?.kind === 'file' ? it.changedAt : 0)),
   );
-
-/** Detects a removed `ulimit` or `umask` by comparing the process's values with those of its unit or a new login. */
-function hasOtherInheritance({ files: { facts } }: NextStart): boolean {
-  const [running, next] = [
-    facts.record('inherited'),
-    facts.record('unit') || facts.record('ownInherited'),
-  ].map((text) => variablesIn(text, '\n'));
-  return [...(running ?? [])].some(([name, value]) => Math.abs(Number(next?.get(name)) - Number(value)) > 0);
-}
 
 /** The security flags with a new value that the manifest hides. Opening a store tests its password. */
 function changedSecrets({ changes, running }: NextStart): readonly string[] {

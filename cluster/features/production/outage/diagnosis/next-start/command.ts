@@ -89,7 +89,9 @@ function checkInputs(server: Participant): Obstacles {
     ...(unread ? untested(messages.unreadInputs({ files: unread })) : []),
     ...(changed ? untested(restartMessages.untestedFiles({ files: changed })) : []),
     ...(unfollowed ? untested(messages.unfollowedInputs({ files: unfollowed })) : []),
-    ...(unseen ? untested(messages.unseenCommand({ files: unseen }), { isTriedByRestart: true }) : []),
+    ...(unseen
+      ? untested(messages.unseenCommand({ files: unseen }), { isTriedByRestart: true, keepsAccess: true })
+      : []),
     ...(flags ? untested(messages.untriedFlags({ flags: escapeControls(flags) })) : []),
   ];
 }
