@@ -101,8 +101,10 @@ export const restartMessages = defineMessages('restart', {
   testPortInConsole:
     'To test that port, connect one of your clients to a restarted server, or save their credentials in this connection. To go on untested, accept these losses.',
   withoutEffect: 'The following is still without effect on {servers}. {reason}',
-  notInForce: 'Correct that, and restart again. If it is intended, add `--accept-losses`.',
-  notInForceInConsole: 'Correct that, and restart again. If it is intended, accept these losses.',
+  notInForce:
+    'Correct that, and restart again. If it is intended, or is older than your edit, add `--accept-losses`.',
+  notInForceInConsole:
+    'Correct that, and restart again. If it is intended, or is older than your edit, accept these losses.',
   ineffectiveSetting: '`{name}` is {next} in the configuration, but the new process runs with {running}.',
   overriddenLine: 'A later line replaces `{line}` with the value {value}.',
   accept: 'Accept the reasons above, and continue?',

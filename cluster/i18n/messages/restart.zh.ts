@@ -87,8 +87,9 @@ export const restart: Translation<typeof restartMessages> = {
   testPortInConsole:
     '如需测试该端口，请让一个客户端连接到已重启的服务器，或将其凭据保存到此连接中。如需不经测试而继续，请接受这些损失。',
   withoutEffect: '以下内容在{servers}上仍未生效。{reason}',
-  notInForce: '请先纠正，然后再次重启。如果这是有意的，请加上 `--accept-losses`。',
-  notInForceInConsole: '请先纠正，然后再次重启。如果这是有意的，请接受这些损失。',
+  notInForce:
+    '请先纠正，然后再次重启。如果这是有意的，或者在这次编辑之前就已存在，请加上 `--accept-losses`。',
+  notInForceInConsole: '请先纠正，然后再次重启。如果这是有意的，或者在这次编辑之前就已存在，请接受这些损失。',
   ineffectiveSetting: '配置中的 `{name}` 为 {next}，但新进程使用的是 {running}。',
   overriddenLine: '后面的一行将 `{line}` 的值替换为 {value}。',
   accept: '是否接受上述原因并继续？',
