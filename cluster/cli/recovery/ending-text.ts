@@ -1,6 +1,6 @@
 /** Formats the ending of `recover SOURCES` and `restart SOURCES` for a terminal. */
 import { isInReport } from '#api/outage/service-report.ts';
-import type { RecoveryEnd } from '#features/production/outage/incident/recovery-run.ts';
+import type { RecoveryEnd } from '#features/production/outage/incident/recovery-environment.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { type NextCommand, paragraphs, serviceText } from '../shared/service-text.ts';
 import { choiceNotes, choiceTable } from './choice-text.ts';

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { quoteArgument } from '#control/console-server/invocation.ts';
-import type { RecoveryEnd } from '#features/production/outage/incident/recovery-run.ts';
+import type { RecoveryEnd } from '#features/production/outage/incident/recovery-environment.ts';
 import { nextStep } from './next-command.ts';
 import type { HostsOptions } from './recover-hosts.ts';
 

@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import { quoteArgument } from '#control/console-server/invocation.ts';
-import type { RecoveryEnd } from '#features/production/outage/incident/recovery-run.ts';
+import type { RecoveryEnd } from '#features/production/outage/incident/recovery-environment.ts';
 import type { FormatOptions } from '../shared/outcome.ts';
 import type { ConnectionOptions } from '../shared/select-connection.ts';
 import type { NextCommand } from '../shared/service-text.ts';

@@ -2,7 +2,10 @@
 
 import { createInterface } from 'node:readline';
 import type { PlanChoice } from '#api/outage/repair-plan.ts';
-import type { Proposal, RecoveryOperator } from '#features/production/outage/incident/recovery-run.ts';
+import type {
+  Proposal,
+  RecoveryOperator,
+} from '#features/production/outage/incident/recovery-environment.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { printError, printLine, showStatus, withInstalledCommand } from '../shared/outcome.ts';
 import { progressPrinter } from '../shared/progress-printer.ts';

@@ -11,7 +11,7 @@ import { olderDataLoss } from '../repair-plan/older-data.ts';
 import type { RepairSituation } from '../repair-plan/situation.ts';
 import { verificationFailures } from '../repair-plan/verification.ts';
 import { readDerived, writeDerived } from './progress.ts';
-import type { RecoveryEnvironment } from './recovery-run.ts';
+import type { RecoveryEnvironment } from './recovery-environment.ts';
 
 /** `accepted` has the ids of the last restore that a person has confirmed. The logs show it for a long time. */
 const record = z.object({ zxid: z.number(), atMs: z.number(), accepted: z.array(z.string()) });

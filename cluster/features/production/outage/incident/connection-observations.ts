@@ -27,7 +27,7 @@ import type { ReachedZxid } from '../repair-plan/reached-zxid.ts';
 import type { RepairSituation } from '../repair-plan/situation.ts';
 import { verificationFailures } from '../repair-plan/verification.ts';
 import type { Incident } from './incident-folder.ts';
-import type { RecoveryEnvironment } from './recovery-run.ts';
+import type { RecoveryEnvironment } from './recovery-environment.ts';
 
 type Examine = RecoveryEnvironment['examine'];
 

@@ -9,7 +9,7 @@ import { type Leftover, leftoversOf } from '../hosts/leftovers.ts';
 import { hasProposals, missingFrom } from '../repair-plan/predicates.ts';
 import type { DataFiles, RepairSituation } from '../repair-plan/situation.ts';
 import type { Incident } from './incident-folder.ts';
-import type { RecoveryEnvironment } from './recovery-run.ts';
+import type { RecoveryEnvironment } from './recovery-environment.ts';
 
 type Examine = RecoveryEnvironment['examine'];
 

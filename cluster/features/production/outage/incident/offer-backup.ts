@@ -14,7 +14,7 @@ import { findBackups } from '../backups/backup-folders.ts';
 import type { Examination } from '../diagnosis/analysis/analyze.ts';
 import { isServing, isUnknown } from '../repair-plan/predicates.ts';
 import type { Incident } from './incident-folder.ts';
-import type { RecoveryEnvironment } from './recovery-run.ts';
+import type { RecoveryEnvironment } from './recovery-environment.ts';
 
 type Examine = RecoveryEnvironment['examine'];
 

@@ -23,7 +23,8 @@ import { skipDelays } from '../runner/testing/simulated-run.ts';
 import { DeferredInterruption } from './deferred-interruption.ts';
 import { decisionsOf } from './examination.ts';
 import { Incident } from './incident-folder.ts';
-import { type RecoveryEnvironment, type RecoveryOperator, RecoveryRun } from './recovery-run.ts';
+import type { RecoveryEnvironment, RecoveryOperator } from './recovery-environment.ts';
+import { RecoveryRun } from './recovery-run.ts';
 
 const follower = { zxid: 9, state: 'serving' } as const;
 const quorum = [{ ...follower, isLeader: true }, follower];

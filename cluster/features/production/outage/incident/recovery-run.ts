@@ -2,16 +2,10 @@
 
 import { join } from 'node:path';
 import type { ApiError } from '#api/errors.ts';
-import type { RunEnding } from '#api/outage/incidents.ts';
-import type { OutageDiagnosis } from '#api/outage/outage-diagnosis.ts';
-import { isListId, type PlanChoice } from '#api/outage/repair-plan.ts';
 import type { ServiceReport } from '#api/outage/service-report.ts';
 import { escapeControls } from '#base/command-text.ts';
-import type { Result } from '#base/result.ts';
 import { concatText, type DisplayText, joinText, uniqueTexts } from '#i18n/message.ts';
 import { incidentMessages as messages } from '#i18n/messages/incident.en.ts';
-import { membershipPlanMessages } from '#i18n/messages/membership-plan.en.ts';
-import { planMessages } from '#i18n/messages/plan.en.ts';
 import { restartMessages } from '#i18n/messages/restart.en.ts';
 import { verdictMessages } from '#i18n/messages/verdict.en.ts';
 import type { Examination } from '../diagnosis/analysis/analyze.ts';
@@ -29,7 +23,7 @@ import type { Member } from '../repair-plan/situation.ts';
 import { briefSummary } from '../repair-plan/summary.ts';
 import { verdictText, verificationFailures } from '../repair-plan/verification.ts';
 import { checkStarts } from '../runner/check-starts.ts';
-import type { OnDone, Operator, RunnerEnvironment } from '../runner/environment.ts';
+import type { OnDone } from '../runner/environment.ts';
 import { groupPhases, type Phase } from '../runner/group-phases.ts';
 import { type RunResult, runPhases } from '../runner/run-phases.ts';
 import { hostOf } from '../runner/step-runner.ts';
@@ -37,73 +31,24 @@ import { stopUnloaded } from '../runner/stop-unloaded.ts';
 import { blockedByAccess, findAccessLoss, guardStop } from './access-guard.ts';
 import { compareWithCopies } from './compare-with-copies.ts';
 import { completeRestarts, onlyRestarted } from './complete-restarts.ts';
-import type { DeferredInterruption } from './deferred-interruption.ts';
-import { type Choices, decisionsOf, saveExamination } from './examination.ts';
-import { finalVerdict, type LiveChecks, testCommits } from './final-verdict.ts';
-import type { Incident } from './incident-folder.ts';
+import { decisionsOf, saveExamination } from './examination.ts';
+import { finalVerdict, testCommits } from './final-verdict.ts';
+import { askForConsent, requestManualSteps, wereRequested } from './operator-requests.ts';
 import { fileEditsOf, ownActions, requestsOf } from './proposal.ts';
+import {
+  type Collection,
+  end,
+  leaveOut,
+  type NextCommand,
+  type RecoveryEnd,
+  type RecoveryEnvironment,
+} from './recovery-environment.ts';
 import { removeMarkers } from './remove-markers.ts';
 import { RepeatedDecisions } from './repeated-decisions.ts';
 import { requestLogin } from './request-login.ts';
 import { ServerStates } from './server-states.ts';
 import { withLockedOut } from './service-state.ts';
 import { recordTemporary, temporaryTexts } from './temporary-settings.ts';
-
-export interface Proposal {
-  readonly diagnosis: OutageDiagnosis;
-  readonly summary: readonly DisplayText[];
-  /** The sentences of the summary that say why the run ends here, and what a person can do. */
-  readonly obstacles?: readonly DisplayText[];
-  /** A person was asked to correct the cause, and only a start can show the result. */
-  readonly isCauseCorrected?: boolean;
-  /** The last one is the collection that follows the others. */
-  readonly phases: readonly Pick<Phase, 'name' | 'text'>[];
-}
-
-export interface RecoveryOperator extends Operator {
-  /** Approves every phase without seeing it. */
-  readonly isAutomatic: boolean;
-  show(proposal: Proposal): void;
-  report(text: DisplayText): void;
-  /** Resolves to what the person has typed, or to null. `id` is that of the first choice, if there are several. */
-  acceptLoss(id: string, choices?: readonly PlanChoice[]): Promise<string | null>;
-}
-
-type Collection = ReturnType<Incident['nextCollection']>;
-
-export interface RecoveryEnvironment extends RunnerEnvironment, LiveChecks {
-  readonly operator: RecoveryOperator;
-  readonly incident: Incident;
-  readonly interruption: DeferredInterruption;
-  readonly isDryRun: boolean;
-  readonly choices: Choices;
-  /** Returns the failures. */
-  collect(request: Collection): Promise<readonly ApiError[]>;
-  /** Returns whether it has collected enough to decide on a start. */
-  collectForStart?(request: Collection): Promise<boolean>;
-  examine(folder: string, options: RecoveryEnvironment['choices']): Promise<Result<Examination, ApiError>>;
-}
-
-export interface RecoveryEnd extends RunEnding {
-  /** The id that `--confirm` needs. */
-  readonly confirm?: string;
-  readonly choices?: readonly PlanChoice[];
-  /** The options that the next command adds. Null if the operator must change the sources or the deployment. */
-  readonly next?: NextCommand | null;
-}
-
-export interface NextCommand {
-  readonly sudo?: boolean;
-  /** The command follows a remedy, so it does not confirm the loss. */
-  readonly avoidsLoss?: boolean;
-  /** The next command is a rolling restart of only these servers. */
-  readonly restart?: readonly string[];
-  readonly survivor?: string | undefined;
-  /** The next command gives up these servers, for which no source was named. */
-  readonly without?: readonly number[];
-  /** The servers in `without` are left out because of their foreign disks. */
-  readonly isForeign?: boolean;
-}
 
 const needsOtherSources: readonly ChosenRepair['decision'][] = [
   'tooFewVoters',
@@ -114,14 +59,6 @@ const needsOtherSources: readonly ChosenRepair['decision'][] = [
 const roundsMax = 12;
 /** A plan is tried again once, because a step can refuse after a harmless change, such as an election. */
 const attemptsMax = 2;
-
-const end = (outcome: RecoveryEnd['outcome'], ...texts: readonly DisplayText[]): RecoveryEnd => ({
-  outcome,
-  texts,
-});
-
-const leaveOut = ({ without }: ChosenRepair): NextCommand | null =>
-  without === undefined ? null : { without, isForeign: true };
 
 /** An ending that needs the operator closes with the next step, so the reminders come before it. */
 const withReminders = ({ outcome, texts }: RecoveryEnd, reminders: readonly DisplayText[]) =>
@@ -353,51 +290,14 @@ export class RecoveryRun {
     }
     const obstacles = repair.kind === 'blocked' && repair.confirm === null ? repair.reasons : [];
     const requests = requestsOf(actions, hosts, true);
-    const isCauseCorrected = requests.length > 0 && this.#wereRequested(requests);
+    const isCauseCorrected = requests.length > 0 && wereRequested(requests, this.#environment);
     operator.show({ diagnosis, ...outline, obstacles, isCauseCorrected });
     this.#copies = compareWithCopies(context);
     if (repair.confirm !== null)
-      return (await this.#askForConsent(repair, repair.confirm)) ?? this.#plan(folder);
+      return (await askForConsent(repair, repair.confirm, this.#environment)) ?? this.#plan(folder);
     return repair.kind === 'advice' && this.#unnamed(context).length === 0
       ? this.#conclude(folder, examined)
       : this.#proceed(repair, phases, context);
-  }
-
-  /** Returns null if the operator has given consent. */
-  async #askForConsent(repair: ChosenRepair, id: string): Promise<RecoveryEnd | null> {
-    const { incident, operator, isDryRun } = this.#environment;
-    const { loss, choices = [] } = repair;
-    const isAboutList = isListId(id);
-    // A loss that this command has confirmed is not asked about again when the next one confirms the list.
-    if (isAboutList && !isDryRun) incident.update({ confirmed: [...repair.confirmed] });
-    const typed = isDryRun ? null : await operator.acceptLoss(id, choices);
-    const choice = choices.find((it) => it.id === typed);
-    if (typed !== id && choice === undefined) {
-      if (repair.decision === 'foreignInput')
-        return { ...end('blocked', planMessages.confirmDisk({ id })), next: leaveOut(repair) };
-      const howToAccept = (
-        isAboutList
-          ? membershipPlanMessages.confirm
-          : loss?.remedy
-            ? messages.acceptInstead
-            : messages.lossNotAccepted
-      )({ id });
-      // The recommended choice is printed last, next to the prompt of the shell.
-      const offers = choices
-        .map((it, index) => (index === 0 ? { ...it, text: planMessages.recommended(it) } : it))
-        .toReversed();
-      const texts = choices.length > 0 ? offers.map(planMessages.choice) : [howToAccept];
-      if (loss?.remedy && choices.length === 0)
-        return { ...end('blocked', loss.remedy, howToAccept), confirm: id, next: { avoidsLoss: true } };
-      return { ...end('blocked', ...texts), confirm: id, choices };
-    }
-    incident.update({ confirmed: [...incident.state.confirmed, choice?.id ?? id] });
-    const summary = choice?.text ?? joinText(loss?.texts ?? [], ' ');
-    incident.progress.update(
-      {},
-      (isAboutList ? membershipPlanMessages.confirmed : messages.lossAccepted)({ summary }),
-    );
-    return null;
   }
 
   async #proceed(
@@ -429,7 +329,8 @@ export class RecoveryRun {
     const whole = [...actions, ...laterActions(repair, context)];
     const [edits, requests] = [fileEditsOf(whole), requestsOf(whole, hosts, true)];
     if (isDryRun) return end('planned', ...edits, ...requests, messages.dryRun);
-    if (edits.length > 0) return this.#request([messages.editFirst, ...edits], requests);
+    if (edits.length > 0)
+      return requestManualSteps([messages.editFirst, ...edits], requests, this.#environment);
     const obstacles = await checkStarts(repair.later ?? [], hosts);
     if (obstacles.length > 0) return end('waiting', ...obstacles, messages.repeatCommand);
     this.#attempts.push(planId(repair));
@@ -437,7 +338,9 @@ export class RecoveryRun {
     if (!hasSteps && repair.loss !== undefined) incident.keepEvidence();
     if (!hasSteps) return null;
     // A log still shows the error after a person has corrected it, so only a start can tell.
-    const refusal = this.#wereRequested(requests) ? null : await this.#request([], requests);
+    const refusal = wereRequested(requests, this.#environment)
+      ? null
+      : await requestManualSteps([], requests, this.#environment);
     return refusal ?? this.#carryOut(repair, phases, context);
   }
 
@@ -470,21 +373,6 @@ export class RecoveryRun {
         ? requests
         : [messages.readLogs({ servers, folder: this.#environment.incident.folder })]),
     );
-  }
-
-  #wereRequested(requests: readonly DisplayText[]): boolean {
-    return requests.every((text) => this.#environment.incident.state.requested.includes(String(text)));
-  }
-
-  /** Asks for everything at once. Returns null if the operator says that it is done. */
-  async #request(
-    edits: readonly DisplayText[],
-    requests: readonly DisplayText[],
-  ): Promise<RecoveryEnd | null> {
-    const { incident, operator } = this.#environment;
-    const texts = [...edits, ...(this.#wereRequested(requests) ? [] : requests)];
-    incident.update({ requested: requests.map(String) });
-    return (await operator.request(texts)) ? null : end('waiting', ...texts, messages.repeatCommand);
   }
 
   readonly #record: OnDone = (action, how) => {

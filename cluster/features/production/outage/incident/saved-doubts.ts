@@ -12,7 +12,7 @@ import type { RepairSituation } from '../repair-plan/situation.ts';
 import { verificationFailures } from '../repair-plan/verification.ts';
 import type { Incident } from './incident-folder.ts';
 import { readDerived, writeDerived } from './progress.ts';
-import type { RecoveryEnvironment } from './recovery-run.ts';
+import type { RecoveryEnvironment } from './recovery-environment.ts';
 
 type Examine = RecoveryEnvironment['examine'];
 

@@ -9,7 +9,7 @@ import type { Host } from '../hosts/host.ts';
 import { sketchMembers } from '../repair-plan/testing/sample-situation.ts';
 import { statusServer } from '../runner/testing/status-server.ts';
 import { Incident } from './incident-folder.ts';
-import type { RecoveryOperator } from './recovery-run.ts';
+import type { RecoveryOperator } from './recovery-environment.ts';
 import { withConnection } from './use-connection.ts';
 
 async function reporting(zxid: number | null) {

@@ -11,7 +11,7 @@ import type { Member } from '../repair-plan/situation.ts';
 import { readProgress } from '../runner/commit-test.ts';
 import { type Credentials, readSrvr, savedTarget } from '../runner/member-client.ts';
 import { hostOf } from '../runner/step-runner.ts';
-import type { RecoveryEnvironment } from './recovery-run.ts';
+import type { RecoveryEnvironment } from './recovery-environment.ts';
 
 type Examine = RecoveryEnvironment['examine'];
 type Access = Credentials & Pick<RecoveryEnvironment, 'hosts' | 'operator' | 'incident'>;

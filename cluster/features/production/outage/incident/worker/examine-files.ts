@@ -13,7 +13,7 @@ import type { Incident } from '#features/production/outage/incident/incident-fol
 import type { IncidentTask } from '#features/production/outage/incident/jobs.ts';
 import { localEnsembleOf } from '#features/production/outage/incident/local-ensemble.ts';
 import { leavePlan } from '#features/production/outage/incident/manual-work.ts';
-import type { RecoveryEnvironment } from '#features/production/outage/incident/recovery-run.ts';
+import type { RecoveryEnvironment } from '#features/production/outage/incident/recovery-environment.ts';
 import { withSavedDoubts } from '#features/production/outage/incident/saved-doubts.ts';
 import { concatText } from '#i18n/message.ts';
 import { incidentMessages as messages } from '#i18n/messages/incident.en.ts';

@@ -15,11 +15,11 @@ import { withIncidentObservations } from '#features/production/outage/incident/c
 import { leftoverFolderOf, withLeftovers } from '#features/production/outage/incident/judge-leftovers.ts';
 import { localEnsembleOf } from '#features/production/outage/incident/local-ensemble.ts';
 import { withBackupOffer, withdrawBackupOffer } from '#features/production/outage/incident/offer-backup.ts';
-import {
-  type RecoveryEnd,
-  type RecoveryEnvironment,
-  RecoveryRun,
-} from '#features/production/outage/incident/recovery-run.ts';
+import type {
+  RecoveryEnd,
+  RecoveryEnvironment,
+} from '#features/production/outage/incident/recovery-environment.ts';
+import { RecoveryRun } from '#features/production/outage/incident/recovery-run.ts';
 import { withSavedDoubts } from '#features/production/outage/incident/saved-doubts.ts';
 import { withConnection } from '#features/production/outage/incident/use-connection.ts';
 import { probeAccess } from '#features/production/outage/runner/client-access.ts';

@@ -21,7 +21,7 @@ import {
   usesReconfig,
 } from '#features/production/outage/diagnosis/servers/server-list.ts';
 import type { Host } from '#features/production/outage/hosts/host.ts';
-import type { RecoveryEnvironment } from '#features/production/outage/incident/recovery-run.ts';
+import type { RecoveryEnvironment } from '#features/production/outage/incident/recovery-environment.ts';
 import { mayOpenSession } from '#features/production/outage/repair-plan/shortfall.ts';
 import type { Credentials } from '#features/production/outage/runner/member-client.ts';
 import { readServedList } from '#features/production/outage/runner/read-served-list.ts';

@@ -6,7 +6,7 @@ import type {
   RecoveryEnd,
   RecoveryEnvironment,
   RecoveryOperator,
-} from '#features/production/outage/incident/recovery-run.ts';
+} from '#features/production/outage/incident/recovery-environment.ts';
 import type { DisplayText } from '#i18n/message.ts';
 
 export interface SessionOperator extends RecoveryOperator {
