@@ -13,7 +13,7 @@ const restartObstacle = z.object({
   isTriedByRestart: z.boolean().optional(),
   /** The settings on which the clients' access depends are known, so the last server needs no guard. */
   keepsAccess: z.boolean().optional(),
-  /** It concerns the clients with these credentials, so a request without them tests nothing. */
+  /** The change affects clients with these credentials, so a request without them does not test it. */
   credentials: z.enum(['tls', 'login']).optional(),
   /** The process listens on this port, and its next start may not. */
   endingPort: z.number().optional(),

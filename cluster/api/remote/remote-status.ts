@@ -140,7 +140,7 @@ export const remoteHealth = z.object({
   changedAtMs: z.number().optional(),
   /** The start of the present stop of the writes, as the account gives it. */
   stoppedAtMs: z.number().optional(),
-  /** It is present until a person accepts it, and the level is not `healthy` until then. */
+  /** Present until a person accepts the loss. Until then, the level is not `healthy`. */
   dataLoss: dataLoss.optional(),
   /** `outdated`: no recent poll has ended, as after system sleep. `offline`: the network or the SSH tunnel is down. */
   unknownReason: z.enum(['outdated', 'offline']).optional(),

@@ -13,7 +13,7 @@ import {
 } from './interruptions.ts';
 
 export interface StoryEvent extends LaneMark {
-  /** How long after it the writes resumed, or null if it has ended no stop. */
+  /** The time from this event until writes resumed, or null if the event did not end a write outage. */
   readonly resumedAfterMs: number | null;
 }
 

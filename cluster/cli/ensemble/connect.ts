@@ -169,7 +169,7 @@ async function connect(
   signals.release();
 }
 
-/** It contacts no server, so it accepts only a loss that was already reported. */
+/** The command contacts no server, so it accepts only a loss that was already reported. */
 async function acceptLoss(connection: ConnectionView | undefined, command: Command): Promise<void> {
   const other = givenOptions(command).find(({ long }) => long !== '--accept-loss');
   if (connection === undefined) return command.error('--accept-loss needs the name of a saved connection');

@@ -30,7 +30,7 @@ export interface HostsDiagnosis {
   readonly collection?: ReturnType<typeof describeCollection>;
 }
 
-/** It is called before the first collection, and returns the function that diagnoses each. */
+/** Called before the first collection. Returns the function that diagnoses a collection. */
 type Prepare = (reach: Reach) => Promise<(folder: string) => Promise<Result<OutageDiagnosis, CliFailure>>>;
 
 const interrupted: CliFailure = {

@@ -20,7 +20,7 @@ interface Voters {
   isMajority(copies: readonly Copy[]): boolean;
 }
 
-/** That of Apache's sample configuration, for files that come without their own. */
+/** The value in Apache's sample configuration. It applies to files without a configuration. */
 const usualLeaderTimeoutMs = 11_000;
 
 /** Returns null if the proposals may be left out. */

@@ -10,7 +10,7 @@ import type { ProtocolFacts } from './server-facts.ts';
 
 /**
  * Why the transactions that a history has of its own may have been acknowledged, or null if they may be left out.
- * `committed`: they are no proposals, or the files show that they were committed.
+ * `committed`: they are not proposals, or the files show that they were committed.
  */
 export function doubtAbout(
   history: RelatedHistory,

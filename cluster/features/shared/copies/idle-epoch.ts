@@ -16,7 +16,7 @@ import { readRuns } from './read-runs.ts';
 import type { Scan } from './scan-copies.ts';
 import { type History, supersedingSnapshot } from './trace-history.ts';
 
-/** A new ACL, a `multi` of checks such as Muster's test transaction, and a `reconfig` leave no stamp in a snapshot. */
+/** A new ACL, a `multi` of checks such as Muster's test transaction, and a `reconfig` change no zxid in a snapshot's Stats. */
 const leavesStamp = (txn: Txn) =>
   !isRejected(txn) &&
   partsOf(txn.change).some(
@@ -28,7 +28,7 @@ const leavesStamp = (txn: Txn) =>
 
 /** Whether a snapshot would show that it includes one of these transactions. */
 function hasStamp({ runs, snapshots }: History, range: IndexRange): boolean {
-  // The last stamp of a snapshot is its own name.
+  // The snapshot's name is its last zxid.
   if (snapshots.some(({ stamps }) => stamps.slice(0, -1).some(({ zxid }) => includesIndex([range], zxid))))
     return true;
   for (const { scanner } of readRuns(runs, range))

@@ -19,7 +19,7 @@ export interface ServerFacts {
 export interface ProtocolFacts {
   /** The zxids that a client has seen, or that a server has reported while serving. They were committed. */
   readonly seen: readonly number[];
-  /** The ids of the proposals that an earlier comparison has found reason to doubt. */
+  /** The ids of the proposals that may have been acknowledged, according to an earlier comparison. */
   readonly doubted: readonly string[];
   readonly servers: readonly ServerFacts[];
 }

@@ -103,7 +103,7 @@ class Trial {
     return runWithSsh(this.#hosts, wrap(command));
   }
 
-  /** The operator confirms what is offered, but accepts no loss. */
+  /** The operator confirms every question, but never passes `--accept-losses`. */
   async restart(options: string, wrap?: (command: string) => string) {
     const run = async (more: string) => {
       const { stdout, stderr } = await this.muster(`restart --yes ${options} ${more}`, wrap);
@@ -168,7 +168,7 @@ async function runDividedRestart(hosts: Hosts, seed: number): Promise<void> {
   };
   const endings: (z.infer<typeof ending> | null)[] = [];
   for (const part of [...parts, last]) endings.push(await trial.runPart(part));
-  // Only now, because a rejected probe would tell Muster what no client has found.
+  // This comes last, because the log entry of a rejected probe would give Muster evidence that no client has produced.
   const usable = await trial.usable();
   const steps = [...parts, last].map(
     (it, index) =>

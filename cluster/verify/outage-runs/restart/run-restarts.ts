@@ -133,7 +133,7 @@ async function restartUnderWrites(hosts: Hosts): Promise<void> {
   })();
   zk.configure(zk.ids, { initLimit: 70 });
   shell(`${changes['largerHeap']}`, hostFolder(1));
-  // No check has seen the former configuration. That must not cost the restart a confirmation.
+  // No check has seen the former configuration. The restart must not need a confirmation for that.
   deepEqual(
     (await askDoctor(hosts)).servers.map(({ safe }) => safe),
     ['unknown', 'unknown', 'unknown'],

@@ -58,7 +58,7 @@ interface Options {
   readonly notify: (text: DisplayText) => void;
 }
 
-/** An incident that was created elsewhere has nothing to do with the connections here. */
+/** An incident from another home is unrelated to the connections of this home. */
 export async function withIncidentObservations(
   examine: Examine,
   options: Omit<Options, 'home' | 'connection'> & { readonly incident: Incident },
@@ -68,7 +68,7 @@ export async function withIncidentObservations(
   return isOwn ? withObservations(examine, { ...options, home, connection: state.connection }) : examine;
 }
 
-/** Call it before the first collection. */
+/** Call this before the first collection. */
 export async function withObservations(examine: Examine, options: Options): Promise<Examine> {
   const { reach, notify, incident } = options;
   const all = await readObservers(options);
@@ -147,7 +147,7 @@ async function readObservers({
   ];
 }
 
-/** A connection that only may lead to these servers is left out, because its zxid would mean nothing on others. */
+/** A connection that is not known to lead to these servers is omitted, because its zxid could be of another ensemble. */
 async function observersOfHosts(
   observers: readonly Observer[],
   { hosts, runner }: Reach,
@@ -174,7 +174,7 @@ function signOf(observation: Observation, source: string, isLost: boolean): Reac
   const stamp = newest ? { zxid: newest.mzxid, timeMs: newest.mtimeMs } : null;
   return {
     kind: 'connection',
-    // The first zxid of an epoch is no transaction.
+    // The first zxid of an epoch is not a transaction.
     zxid: Number(zxid) % epochZxids === 0 ? (stamp?.zxid ?? 0) : Number(zxid),
     atMs,
     source,

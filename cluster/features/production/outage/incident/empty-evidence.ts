@@ -1,4 +1,4 @@
-/** Recognizes new evidence that says too little to replace the conclusions from the earlier evidence. */
+/** Recognizes new evidence that is too incomplete to replace the conclusions from the earlier evidence. */
 import type { IncidentProgress } from '#api/outage/incidents.ts';
 import { escapeControls } from '#base/command-text.ts';
 import { type DisplayText, joinText } from '#i18n/message.ts';

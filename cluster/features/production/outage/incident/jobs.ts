@@ -14,7 +14,7 @@ const task = z.discriminatedUnion('kind', [
     kind: z.literal('files'),
     collection: collectionName,
     backups: z.array(z.string()),
-    /** The ending that the incident keeps if the files say nothing. */
+    /** The ending that the incident keeps if the files contain no evidence. */
     ending: runEnding.nullable(),
   }),
   z.object({ kind: z.literal('sample') }),

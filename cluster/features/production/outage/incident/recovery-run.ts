@@ -84,7 +84,7 @@ export class RecoveryRun {
   #lockedOut: readonly Member[] = [];
   /** The servers that have failed the commit test since the last collection. */
   #stalled: readonly string[] = [];
-  /** What the quorum goes on without, according to the last examination. */
+  /** The transactions that are left out, according to the last examination. */
   #leftOut: readonly DisplayText[] = [];
   readonly #servers = new ServerStates();
   readonly #decisions: RepeatedDecisions;

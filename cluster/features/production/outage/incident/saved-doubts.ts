@@ -23,7 +23,7 @@ type Saved = z.infer<typeof record>;
 const idsMax = 10_000;
 const merge = (...ids: readonly string[]) => [...new Set(ids)].slice(-idsMax);
 
-/** A majority that could not be counted is no doubt of its own: the files of further voters can end it. */
+/** An incomplete count of the voters is not saved as a doubt, because the files of further voters can complete it. */
 function withFindings(saved: Saved, situation: RepairSituation): Saved {
   const kept = heldBranches(situation).filter(
     ({ doubt, isContinuation }) => doubt !== null && !isContinuation,
@@ -45,7 +45,7 @@ export function withSavedDoubts(
   const file = join(incident.folder, '../../checks/proposals.json');
   return async (folder, choices) => {
     const saved = readDerived(file, record) ?? { doubted: [], decided: [] };
-    // A person who names a copy wants its writes, whatever was decided before.
+    // Naming a copy overrides an earlier decision to leave its writes out.
     const namesCopy = choices.verify?.some(
       (path) => !path.startsWith(incident.folder) && !incident.earlierPaths.includes(path),
     );

@@ -106,7 +106,7 @@ export class ServerStates {
     return result === serviceMessages.started && hasRun ? serviceMessages.restarted : result;
   }
 
-  /** A server can be in both sentences. The stop of a stopped server is no change. */
+  /** A server can appear in both lists. Stopping a stopped server does not count as a change. */
   #describeChanges(members: readonly Member[]): readonly DisplayText[] {
     const changes = this.#done.filter(
       ({ kind, member }) =>

@@ -218,7 +218,7 @@ export class ObservationRecord {
     return true;
   }
 
-  /** The first loss stays, because the data before it is the most complete. A restore by Muster hides no later loss. */
+  /** The first loss stays, because the data before it is the most complete. After a restore by Muster, a later loss is still recorded. */
   addLoss(loss: NonNullable<Observed['loss']>, latest: Observation | null): void {
     const open = this.read().loss;
     this.update({ latest, loss: open === null || open.report.isRestore ? loss : open });

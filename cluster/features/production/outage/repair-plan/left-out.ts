@@ -1,4 +1,4 @@
-/** Names the transactions that the quorum goes on without, the servers that had them, and the copy that has them. */
+/** Names the transactions that the quorum does not keep, the servers that had them, and the copy that has them. */
 import type { IndexRange } from '#api/history/log.ts';
 import { includesIndex, mergeRanges } from '#api/history/log-ranges.ts';
 import { escapeControls } from '#base/command-text.ts';
@@ -37,7 +37,7 @@ export const heldBranches = (situation: RepairSituation): readonly HeldBranch[] 
   ),
 ];
 
-/** A branch that awaits a decision is not left out yet. Sessions in an old log are of no consequence. */
+/** A branch that awaits a decision is not left out yet. Session transactions in an old log are ignored. */
 function isLeftOut(branch: HeldBranch, situation: RepairSituation, isFinal: boolean): boolean {
   const { confirmed, givenUp } = situation;
   const { doubt, writes, isInOldFiles, isContinuation, lacksChanges, endId, files } = branch;

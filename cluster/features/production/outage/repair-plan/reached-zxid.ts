@@ -1,4 +1,4 @@
-/** A sign, other than its files and its memory, that a server or its ensemble has reached a zxid. */
+/** Evidence, other than its files and its memory, that a server or its ensemble has reached a zxid. */
 export interface ReachedZxid {
   /**
    * `client`: the server has refused a client that had seen the zxid. `connection`: the ensemble has served it to a

@@ -35,7 +35,7 @@ export interface CopyBranch extends IndexRange {
   /** Identifies the history that ends with them. */
   readonly endId: string;
   readonly serverId: number | null;
-  /** Null if they may be left out without a decision. `committed`: they are no proposals. */
+  /** Null if they may be left out without a decision. `committed`: they are not proposals. */
   readonly doubt: Doubt | { readonly kind: 'committed' } | null;
   readonly proposalsId?: string | undefined;
   /** They continue the quorum's history, so the copy may only have been taken later. */

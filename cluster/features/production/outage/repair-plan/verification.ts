@@ -23,7 +23,7 @@ import { unmountedTexts } from './unmounted-volumes.ts';
 export const verificationFailures = (situation: RepairSituation): readonly DisplayText[] =>
   failuresWith(openOlderData(situation)?.texts ?? [], situation);
 
-/** Data that no file has needs a decision, and no repair. */
+/** If no file has the missing data, a decision is needed instead of a repair. */
 export const hasRepairableFailure = (situation: RepairSituation): boolean =>
   failuresWith([], situation).length > 0;
 

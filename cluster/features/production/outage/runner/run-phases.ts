@@ -94,7 +94,7 @@ export async function runPhases(
   return { outcome: 'done' };
 }
 
-/** A wait changes nothing, so it is nobody's work. */
+/** A wait changes nothing, so it is attributed neither to Muster nor to the operator. */
 function finishedState(operations: readonly Operation[], byHand: ReadonlySet<Operation>) {
   if (!operations.some((it) => byHand.has(it))) return 'done';
   return operations.every((it) => byHand.has(it) || it.kind === 'wait') ? 'ticked' : 'shared';

@@ -25,7 +25,7 @@ const epochSize = BigInt(zxidsPerEpoch);
 const epochOf = ({ zxid }: Pick<Position, 'zxid'>) => BigInt(zxid) / epochSize;
 const counterOf = ({ zxid }: Pick<Position, 'zxid'>) => Number(BigInt(zxid) % epochSize);
 
-/** Each sample costs the ensemble a session. */
+/** Each sample opens a session on the ensemble. */
 const sampling = { intervalMs: 300_000, retryMs: 5_000, growth: 1.1 };
 
 export class RegressionDetector {

@@ -250,7 +250,7 @@ export class PolledTimeline {
         { kind: 'fault', atMs, members: [member], label: asTitle(text), text: asSentence(text), by: null },
       ];
     });
-    // The lanes say nothing about a loss that has happened before they began.
+    // The lanes do not show a loss that precedes their start.
     const { fromMs: startMs } = this.#lanes.recorded(nowMs);
     const lossMarks = this.#losses
       .filter(({ atMs }) => atMs > startMs)

@@ -74,7 +74,7 @@ function quoted(lines: readonly { readonly text: string }[]): readonly string[] 
   return texts.map((text) => displayed(remover.fromText(text), lineLengthMax));
 }
 
-/** A process keeps trying to reach the peers that were removed from its files, and no open port would help. */
+/** A running process still contacts peers that were removed from its configuration, so advice about a firewall would be wrong. */
 function removedPeers(server: Participant): readonly number[] {
   const listed = server.listed?.all ?? [];
   const named = signsOf(server, 'unreachable').map(({ values }) => Number(values['peer']));

@@ -37,7 +37,7 @@ export const commandObstacles = (server: Participant): Obstacles =>
     (check) => check(server),
   );
 
-/** Says what was tested, and what was not. */
+/** Describes the evidence on which the answer "yes" rests. */
 export function basisOfYes(server: Participant, changes: readonly DisplayText[]): DisplayText {
   if (collected(server, 'trial') === 'passed')
     return nextList(server).length > 1 ? messages.basisWithoutPeers : messages.basisTried;

@@ -34,7 +34,7 @@ const unknownLines = (server: Participant) =>
 const rejectedValues = (server: Participant) =>
   differingSettings(server).filter(({ running, next }) => next !== '-1' && next.toLowerCase() !== running);
 
-/** Call it after the start. A line is at fault only if `editedLines` had its key before the stop. */
+/** Call this after the start. A line counts only if `editedLines` returned its key before the stop. */
 export function ineffectiveLines(server: Participant): readonly IneffectiveLine[] {
   return [
     ...rejectedValues(server).map(({ name, running, next }) => ({

@@ -4,7 +4,7 @@ import type { DisplayText } from '#i18n/message.ts';
 
 export type Obstacles = readonly RestartObstacle[];
 
-/** Among the settings of an obstacle, it stands for those that Muster cannot see. */
+/** A placeholder in the settings of an obstacle for the settings that Muster cannot see. */
 export const anySetting = '*';
 
 type Details = Omit<RestartObstacle, 'kind' | 'safe' | 'what' | 'isConfirmable'>;

@@ -40,7 +40,7 @@ const doubts: Readonly<Record<`${FileName}Changed` | 'changedSecrets', Doubt | n
   changedSecrets: messages.changedSecrets,
 };
 
-/** The settings that name these files. The operator knows by them a file that the next start no longer has. */
+/** The settings that name these files. They identify a file that the next start no longer uses. */
 const settingOfFile: Readonly<Record<string, string>> = {
   clientChanged: 'ssl.keyStore.location',
   clientTrustChanged: 'ssl.trustStore.location',

@@ -130,7 +130,7 @@ export function judgeStart(
     ...(isInspected(server, servers) ? [] : ifUninspected),
     ...nextListObstacles(server, servers.ensemble),
   ];
-  // What only the clients of a restarted server can show does not keep it from returning.
+  // An obstacle that concerns only the clients does not prevent the server from starting.
   const obstacles = obstaclesOf(server, servers, further).filter((it) => !it.isTriedByRestart);
   return describeServer(server, obstacles);
 }

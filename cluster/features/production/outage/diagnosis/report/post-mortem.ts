@@ -112,7 +112,7 @@ export function postMortemSections(
   incident: ReportedIncident,
 ): Readonly<Record<'summary' | 'cleanUp' | 'details', readonly Section[]>> {
   const { progress, rehearsal, latest } = incident;
-  // Beside a verdict on the data, a cause that has ended belongs to an earlier outage.
+  // If there is a verdict on the data, a cause that has ended belongs to an earlier outage.
   const shown = outage.verification === null ? outage.verdict : 'active';
   const causes = outage.causes.filter(
     ({ consequenceOf, state }) => consequenceOf === null && state === shown,

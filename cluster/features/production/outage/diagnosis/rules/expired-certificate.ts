@@ -16,7 +16,7 @@ function isRenewed(server: Participant): boolean {
   return chain.length > 0 && chain.every((it) => it !== null && it.remainingMs > 0);
 }
 
-/** The names of the servers that a restart gives a valid certificate. It is empty while one of them lacks that. */
+/** The servers that would load a valid certificate at a restart. Empty unless all affected servers would. */
 export function awaitingRenewedCertificate({ servers }: Ensemble): readonly string[] {
   const expired = servers.filter(presentsExpired);
   return expired.every(isRenewed) ? expired.map((it) => collected(it, 'name') ?? it.name) : [];

@@ -41,7 +41,7 @@ export function withObservedSigns(
   connections: readonly ConnectionFacts[],
 ): readonly Member[] {
   const own = connections.filter((it) => isAboutServers(it, servers));
-  // A server that was running has gone on since its files were copied.
+  // A running server may have committed further transactions since its files were copied.
   const precedesFiles = ({ atMs }: ReachedZxid) =>
     !members.some(isServing) &&
     members.every(({ state }) => state !== 'unknown') &&

@@ -34,7 +34,7 @@ export interface DecisionOptions extends MemberOptions {
   readonly ownRepairId?: string | undefined;
   readonly givenUp?: readonly IndexRange[] | undefined;
   readonly approvedRoles?: string | undefined;
-  /** The ids of the proposals that an earlier run has found reason to doubt. */
+  /** The ids of the proposals that may have been acknowledged, according to an earlier run. */
   readonly doubted?: readonly string[] | undefined;
   /** Muster itself has started these servers as one ensemble, in which each has its own addresses for the others. */
   readonly isOneEnsemble?: boolean | undefined;

@@ -15,7 +15,7 @@ export interface CollectedZxid {
 /** A server that cannot write its first transaction to a new log exits within this time. */
 const failedWriteMs = 10_000;
 
-/** A server announces a log or a proposal before it writes it. `later` are the observations up to the next one. */
+/** A server reports a log file or a proposal before it writes it. `later` are the observations up to the next such entry. */
 function hasStayedEmpty({ entry }: Observation, later: readonly Observation[]): boolean {
   const isFailedWrite = (it: Observation) =>
     signOf(it)?.sign === 'exit' &&

@@ -14,7 +14,7 @@ import {
 export interface LostWrites {
   readonly ensemble: FileEnsemble;
   readonly acknowledged: readonly Transaction[];
-  /** The signs for which the manual promises a decision. */
+  /** The evidence for which the manual promises a decision. */
   readonly signs: readonly string[];
   /** No disk has lost anything. */
   readonly isOrdinary: boolean;
@@ -131,7 +131,7 @@ function goOn(
       follower,
       `Refusing session request for client /10.0.0.9:40000 as it has seen zxid ${hexOf(seen)} our last zxid is ${hexOf(load(follower.disk).zxid)} client must try another server`,
     );
-  // The refusal is over by the time of the collection.
+  // The servers accept the client again by the time of the collection.
   ensemble.timeMs += 900_000;
   write(outage.laterWrites);
   ensemble.prefersSnapshots = rejoin === 'snapshot';

@@ -156,7 +156,7 @@ export function openInOldFiles(
   const undecided = histories.filter(
     (it) => ![endOf(it), importedIdOf(endOf(it))].some((id) => confirmed.includes(id)),
   );
-  // Only a serving quorum can import. Without one, the others wait for the verification.
+  // An import needs a serving quorum. Without one, such histories are left to the verification.
   if (reference === undefined) return undecided.filter((it) => it === main);
   return undecided.filter((history) => {
     const held = [...branches].flatMap(([copy, own]) =>

@@ -16,14 +16,14 @@ import type { Copy } from '#zookeeper-files/input/group-copies.ts';
 import type { FoundCopy } from './data-folders.ts';
 import type { EarlierEvidence } from './earlier-evidence.ts';
 
-/** The start of an epoch is no transaction, and an observer votes with the lowest 64-bit number. */
+/** The start of an epoch is not a transaction, and an observer votes with the lowest 64-bit number. */
 const isTransaction = (zxid: number) => Number.isSafeInteger(zxid) && zxid % epochZxids !== 0;
 
 /** A server announces a log before it writes to it, so only a file that is gone, but not purged, shows a loss. */
 const isLogGone = (zxid: number, { logs }: Copy) =>
   logs.some((it) => it.zxid < zxid) && !logs.some((it) => it.zxid === zxid);
 
-/** The first vote of a process has the last zxid in its files. Only a leader may have taken transactions away. */
+/** The first vote of a process has the last zxid in its files. Only a leader may truncate a log. */
 function readTextLog({ observations }: Participant, copy: Copy): Pick<ServerFacts, 'logged' | 'lost'> {
   const logged: number[] = [];
   const lost: IndexRange[] = [];

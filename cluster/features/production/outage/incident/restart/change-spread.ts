@@ -1,5 +1,5 @@
 /**
- * Tells from one check how far a change has spread: which servers still run with the old settings, and which run with
+ * Determines from one check which servers still run with the old settings, and which servers run with
  * the new ones. It reads only the servers' state, so it does not matter who has restarted them, or in how many commands.
  */
 import type { CheckedServer, RestartObstacle } from '#api/outage/restart-check.ts';

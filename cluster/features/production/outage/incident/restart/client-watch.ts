@@ -35,7 +35,7 @@ export type FormerClients = z.infer<typeof formerClients>;
 export interface ClientLoss {
   readonly member: Member;
   readonly key: string;
-  /** The port of the clients. A rejected login does not show it. */
+  /** The client port. The log entry of a rejected login does not name it. */
   readonly kind?: PortKind;
   readonly text: ReturnType<typeof messages.clientsCannotStay>;
 }

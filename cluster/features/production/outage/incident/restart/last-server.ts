@@ -4,7 +4,7 @@
  * A change whose effect is unknown can lock clients out. Each stop drives them to the servers that still run as before,
  * so nothing fails until the last of those stops, and that step cannot be taken back. It therefore needs positive
  * evidence: another server has accepted a request of Muster's on that port, or a real client stays connected to it there.
- * That a process merely runs with the change is no such evidence.
+ * A running process with the change is not sufficient evidence.
  */
 import type { RestartObstacle } from '#api/outage/restart-check.ts';
 import { isServing } from '../../repair-plan/predicates.ts';
@@ -77,7 +77,7 @@ async function findEndingPorts(
   return found;
 }
 
-/** A table that cannot be read may have some. */
+/** If the socket table cannot be read, the server may have clients. */
 const mayHaveClients = (sockets: readonly ClientSocket[] | null | undefined, kind: PortKind) =>
   sockets?.some((it) => it.kind === kind && it.life !== 'closed') ?? true;
 
@@ -100,7 +100,7 @@ async function servesMuster(
 }
 
 /**
- * Whether this server has clients on the port, and none stays on another.
+ * Whether this server has clients on the port, while no other server keeps one.
  * A new process on a busy host can need a whole sample to reject a client, so a connection must last through two.
  */
 async function strandsClients(

@@ -12,7 +12,7 @@ export interface LoggedRejection {
   readonly message: string;
   /** The log has not gone on for long since. */
   readonly isRecent: boolean;
-  /** The process that runs now has logged it. */
+  /** The current process has logged this rejection. */
   readonly isOfProcess: boolean;
 }
 

@@ -1,6 +1,6 @@
 /**
  * Repeats on the other servers the probes that one server passes. A peer that was restarted with a change before this
- * command began has no earlier probes of its own, so only this comparison shows what the change has cost it.
+ * command began has no earlier probes of its own, so only this comparison shows which probes the change has broken.
  */
 import { restartMessages as messages } from '#i18n/messages/restart.en.ts';
 import { isServing } from '../../repair-plan/predicates.ts';
@@ -45,7 +45,7 @@ export async function accessLostOn(
     }));
 }
 
-/** What only this server still offers, with one entry for each peer. Its pending change could take that away too. */
+/** The probes that only this server still passes, with one entry for each peer. Its pending change could make them fail too. */
 export async function findSoleAccess(
   offer: Offer,
   checked: CheckedEnsemble,
@@ -57,7 +57,7 @@ export async function findSoleAccess(
   let common: readonly PeerLoss[] = [];
   for (const peer of peers) {
     const server = peer.site.name;
-    // One failed connection is no loss.
+    // A single failed connection does not count as a loss.
     const isCutOff = async () => (await probes.isReachable(peer, [member])) === false;
     const [lost, isUnreachable] = await Promise.all([
       accessLostOn(peer, offer, probes),

@@ -50,7 +50,7 @@ export class RestartProgress {
     return this.state.acceptedLosses?.includes(key) === true;
   }
 
-  /** Call it just before the stop. The servers in `others` already run with these changes. */
+  /** Call this just before the stop. The servers in `others` already run with these changes. */
   saveApplied(name: string, changes: readonly DisplayText[], others: readonly string[]): void {
     // A restart without a pending change keeps those of the previous start.
     if (changes.length === 0) return;

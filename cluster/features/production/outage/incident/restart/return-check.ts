@@ -142,7 +142,7 @@ export class ReturnCheck {
     return { ...end('blocked', ...texts, messages.testPort, ...undo), hasLosses: true };
   }
 
-  /** Saves what the new process must offer. Call it just before the stop. */
+  /** Saves what the new process must offer. Call this just before the stop. */
   expect(member: Member, checked: CheckedEnsemble, { clients, isReachable, access }: Baseline): void {
     const name = nameOf(member);
     const { loss, done, versions } = this.#progress.state;
@@ -183,7 +183,7 @@ export class ReturnCheck {
     }
     this.#progress.saveReturn(true);
     const { before = {}, expected = {} } = this.#progress.state.versions?.[name] ?? {};
-    // One failed connection is no loss.
+    // A single failed connection does not count as a loss.
     const askTwice = async () =>
       (await this.#isReachable(member, context)) || this.#isReachable(member, context);
     const [isReachable, failure] = await Promise.all([

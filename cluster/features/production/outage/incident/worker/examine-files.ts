@@ -63,7 +63,7 @@ export async function examineFiles(
   return ok(null);
 }
 
-/** A decision or an added file must not make an incident forget what Muster knew when it collected the hosts. */
+/** The facts from the collection of the hosts must also apply after a decision or an added file. */
 function examinerOf(incident: Incident, collection: string) {
   const { folder, progress, state, isOwn } = incident;
   const read: RecoveryEnvironment['examine'] = (path, choices) =>

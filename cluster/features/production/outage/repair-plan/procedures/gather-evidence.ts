@@ -53,7 +53,7 @@ export function askForData(unknown: readonly Member[], situation: RepairSituatio
   );
 }
 
-/** The first offer for a foreign disk is to go on without its server. */
+/** The first offer for a foreign disk is to continue without its server. */
 export function refuseForeignInput(facts: Facts): Repair {
   const { foreign, foreignDisks: { ids = [], ownId } = {}, members, omitted } = facts;
   const refusal = { kind: 'blocked', reasons: foreign, actions: [] } as const;

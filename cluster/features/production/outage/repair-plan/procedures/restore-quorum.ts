@@ -157,7 +157,7 @@ export function startComplete(facts: Facts): Repair {
   // With weights, the servers that lack transactions can be the only quorum.
   if (!first.some((member) => complete.includes(member)))
     return withoutRepair('blocked', facts, messages.hierarchical);
-  // If no further voter can be started, only their lists can explain why these have no quorum.
+  // If no further voter can be started, the server lists of the running voters are the only remaining cause.
   const restarted = first.every(isRunning) ? first.filter(hasUnknownList) : [];
   const staysRunning = (member: Member) =>
     isRunning(member) &&
