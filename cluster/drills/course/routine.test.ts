@@ -26,9 +26,9 @@ import { hasReached } from './tracks.ts';
 const values: { readonly [Name in keyof Answers]: readonly Answers[Name][] } = {
   leaders: ['none', 'one', 'other'],
   hasFailed: ['yes', 'no'],
-  isOnLeader: ['yes', 'no', 'other'],
+  isOnLeader: ['yes', 'no', 'unknown', 'other'],
   hasKeptRunning: ['yes', 'other'],
-  isNewestComplete: ['yes', 'other'],
+  isNewestComplete: ['yes', 'unknown', 'other'],
 };
 const everyCombination = Object.entries(values).reduce(
   (partial, [name, options]) => partial.flatMap((it) => options.map((value) => ({ ...it, [name]: value }))),
@@ -47,24 +47,35 @@ it('reaches every leaf', () => {
   );
 });
 
-it('starts or clears a failed server only if another is known to have its committed writes', () => {
+it('starts or clears a failed server without a decision only if another is known to have its writes', () => {
   for (const answers of everyCombination) {
-    const { leaders, hasFailed, isOnLeader, hasKeptRunning, isNewestComplete } = answers;
-    const isOnQuorum = isOnLeader === 'yes' || (isOnLeader === 'no' && hasKeptRunning === 'yes');
+    const { leaders, hasFailed, isOnLeader, isNewestComplete } = answers;
     const isCovered = {
-      one: hasFailed === 'no' || isOnQuorum,
+      one: hasFailed === 'no' || isOnLeader === 'yes',
       none: isNewestComplete === 'yes',
       other: false,
     };
-    const hasCommand = leafFor(answers).lines.some((name) => instructions[name].command !== undefined);
-    expect(hasCommand, JSON.stringify(answers)).toBe(isCovered[leaders]);
+    const { lines, afterDecision } = leafFor(answers);
+    expect(
+      lines.some((name) => instructions[name].command !== undefined),
+      JSON.stringify(answers),
+    ).toBe(isCovered[leaders]);
+    expect(lines.some((name) => name.startsWith('decide'))).toBe(afterDecision !== undefined);
   }
 });
 
+it.each([englishRoutine, chineseRoutine])('names the leaf that follows each decision', (texts) => {
+  for (const { lines, afterDecision } of everyCombination.map((it) => leafFor(it)))
+    if (afterDecision !== undefined) {
+      const [title] = texts.leaves[afterDecision.leaf].split(/[.。，]/);
+      expect(lines.map((name) => texts.instructions[name]).join()).toContain(title);
+    }
+});
+
 it.each([
-  ['Z01', ['rejoin', 'compare']],
-  ['Z25', ['healthy', 'rejoin', 'compare']],
-  ['Z23', ['healthy', 'rejoin', 'newestFirst', 'compare']],
+  ['Z01', ['rejoin', 'rejoinUnconfirmed', 'compare']],
+  ['Z25', ['healthy', 'rejoin', 'rejoinUnconfirmed', 'compare']],
+  ['Z23', ['healthy', 'rejoin', 'rejoinUnconfirmed', 'newestFirst', 'majorityFirst', 'compare']],
   ['Z02', leavesOf(tree)],
 ])('shows in %s the leaves that the course has reached', (drill, leaves) => {
   expect(leavesOf(prunedTree(hasReached(drill)))).toEqual(leaves);

@@ -3,7 +3,7 @@
  * operators all read this definition.
  *
  * Each question is answered by what a command prints, and each instruction names its server and its condition. The
- * commands in `api/runbook/zk-routine.sh` enforce what a reader could get wrong. A question that needs the reader's
+ * commands in `api/runbook/routine` enforce what a reader could get wrong. A question that needs the reader's
  * judgement, or a condition that only a sentence states, would break this.
  */
 import type { TaughtCommand } from './taught-commands.ts';
@@ -24,14 +24,21 @@ export type RoutineStep = (typeof routine)[number]['name'];
 export interface Answers {
   readonly leaders: 'one' | 'none' | 'other';
   readonly hasFailed: 'yes' | 'no';
-  readonly isOnLeader: 'yes' | 'no' | 'other';
+  readonly isOnLeader: 'yes' | 'no' | 'unknown' | 'other';
   readonly hasKeptRunning: 'yes' | 'other';
-  readonly isNewestComplete: 'yes' | 'other';
+  readonly isNewestComplete: 'yes' | 'unknown' | 'other';
 }
 
 export type QuestionName = keyof Answers;
 export type Answer = Answers[QuestionName];
-export type LeafName = 'healthy' | 'rejoin' | 'rejoinAndDiscard' | 'newestFirst' | 'compare';
+export type LeafName =
+  | 'healthy'
+  | 'rejoin'
+  | 'rejoinAndDiscard'
+  | 'rejoinUnconfirmed'
+  | 'newestFirst'
+  | 'majorityFirst'
+  | 'compare';
 export type RareName = 'twoQuorums' | 'staleQuorum' | 'corruptLogs';
 
 export type Place =
@@ -60,8 +67,12 @@ const instructionTable = {
   correctIds: {},
   restartInTurn: { on: 'followersFirst', command: 'restart' },
   clearDamaged: { on: 'failed', command: 'clear' },
+  trimFailed: { on: 'failed', command: 'trim' },
   restartFailed: { on: 'failed', command: 'restart' },
-  expectDiscarded: {},
+  decideToDiscard: {},
+  decideToRejoin: {},
+  decideToStart: {},
+  keepAbsentStopped: {},
   stopAll: { on: 'every', command: 'stop' },
   clearOthers: { on: 'others', command: 'clear' },
   trimNewest: { on: 'newest', command: 'trim' },
@@ -91,6 +102,8 @@ export interface Leaf extends Procedure {
   readonly leaf: LeafName;
   /** The drill from which on the course shows this branch. */
   readonly from: string;
+  /** The leaf that the reader follows after the decision of this one. */
+  readonly afterDecision?: Leaf;
 }
 
 /** Its instructions print the answer. */
@@ -99,7 +112,12 @@ export interface Question extends Procedure {
   readonly branches: readonly (readonly [Answer, Question | Leaf])[];
 }
 
-const rejoin = ['removeCause', 'clearDamaged', 'restartFailed'] as const;
+const rejoin: Leaf = {
+  leaf: 'rejoin',
+  from: 'Z01',
+  lines: ['removeCause', 'clearDamaged', 'trimFailed', 'restartFailed'],
+};
+
 const compare: Leaf = {
   leaf: 'compare',
   from: 'Z01',
@@ -109,15 +127,26 @@ const compare: Leaf = {
 const afterSearch: Question = {
   question: 'hasKeptRunning',
   lines: ['askSince'],
-  branches: [['yes', { leaf: 'rejoinAndDiscard', from: 'Z24', lines: [...rejoin, 'expectDiscarded'] }]],
+  branches: [
+    ['yes', { leaf: 'rejoinAndDiscard', from: 'Z24', lines: ['decideToDiscard'], afterDecision: rejoin }],
+  ],
 };
 
 const withFailedServer: Question = {
   question: 'isOnLeader',
   lines: ['searchLeader'],
   branches: [
-    ['yes', { leaf: 'rejoin', from: 'Z01', lines: rejoin }],
+    ['yes', rejoin],
     ['no', afterSearch],
+    [
+      'unknown',
+      {
+        leaf: 'rejoinUnconfirmed',
+        from: 'Z01',
+        lines: ['compareCopies', 'decideToRejoin'],
+        afterDecision: rejoin,
+      },
+    ],
   ],
 };
 
@@ -136,12 +165,29 @@ const newestFirst: Leaf = {
   lines: ['stopAll', 'removeCause', 'clearOthers', 'trimNewest', 'startNewest', 'startOthers'],
 };
 
+const withoutLeader: Question = {
+  question: 'isNewestComplete',
+  lines: ['searchNewest'],
+  branches: [
+    ['yes', newestFirst],
+    [
+      'unknown',
+      {
+        leaf: 'majorityFirst',
+        from: 'Z09',
+        lines: ['decideToStart', 'keepAbsentStopped'],
+        afterDecision: newestFirst,
+      },
+    ],
+  ],
+};
+
 export const tree: Question = {
   question: 'leaders',
   lines: [],
   branches: [
     ['one', withLeader],
-    ['none', { question: 'isNewestComplete', lines: ['searchNewest'], branches: [['yes', newestFirst]] }],
+    ['none', withoutLeader],
     ['other', compare],
   ],
 };

@@ -36,7 +36,7 @@ export const taughtCommands = {
   set: 'zkCli.sh set ZNODE VALUE',
   create: 'zkCli.sh create ZNODE VALUE',
   deletedFiles: 'ls -l /proc/$(zk_pid)/fd | grep deleted',
-  corruptRecords: "zk_txns | grep -E 'CRC ERROR|FAILED'",
+  corruptRecords: "zk_txns | grep -E '^(0x[^ ]* CRC|Unknown)'",
 } as const;
 
 export type TaughtCommand = keyof typeof taughtCommands;
@@ -48,7 +48,7 @@ export const sampleOutputs = {
     '+ printf srvr | nc 127.0.0.1 2181',
     'Zxid: 0x100000320',
     'Mode: follower',
-    'This server is serving.',
+    'Answer: yes (This server is serving.)',
   ],
   srvr: ['Zxid: 0x100000320', 'Mode: follower', 'Node count: 412'],
   mntr: ['zk_synced_followers\t2'],
@@ -65,6 +65,7 @@ export const sampleOutputs = {
     'Last: 0x100000080/0x100002a9a250000/0x11@2/1/1798957422',
     '      1/3/27, 6:23:42 AM UTC error -110',
     '128 transactions, 0 corrupt',
+    'Answer: yes (its logs can be read without a gap)',
   ],
   serverList: ['data/myid:2', 'conf/zoo.cfg:server.2=127.0.0.1:2888:3888', 'Voters: 1 2 3 (a majority is 2)'],
   copy: ['+ cp -RLp data/version-2 …', 'Complete: 5 files, 88K /var/tmp/zk-copy-1798957500'],

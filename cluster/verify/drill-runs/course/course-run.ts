@@ -13,7 +13,7 @@ import type { StartedDrillRun } from '#drills/service/drill-service.ts';
 import type { RunningDrill } from '#drills/service/running-drill.ts';
 import { resolveText } from '#drills/variables.ts';
 import { declareAtAlert, type PlayedRun, waitForReport } from '../manual-run.ts';
-import { type Examined, zxidText } from './examine.ts';
+import { answerIn, type Examined, zxidText } from './examine.ts';
 import { LessonKnowledge } from './lesson-knowledge.ts';
 import { RoutineOperator } from './routine-operator.ts';
 import { ServerShell } from './server-shell.ts';
@@ -118,7 +118,7 @@ async function findMisreadDisks(
     .flatMap(({ shell, lastZxid, last }) => {
       const directory = scan.value.members.find(({ member }) => member === shell.id)?.directory;
       const actual = directory?.kind === 'server' ? Number(directory.lastZxid) : 0;
-      return (last.includes('Damaged') ? lastZxid <= actual : lastZxid === actual)
+      return (answerIn(last) === 'yes' ? lastZxid === actual : lastZxid <= actual)
         ? []
         : `The routine read ${zxidText(lastZxid)} on server ${shell.id}, whose files end at ${zxidText(actual)}.`;
     });

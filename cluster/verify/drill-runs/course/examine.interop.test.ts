@@ -9,17 +9,28 @@ import { temporaryFolder } from '#control/supervisor/testing/temporary-folder.ts
 import { opcodes } from '#engine/store/wire/opcodes.ts';
 import { dataSet, txn, txnLog } from '#zookeeper-files/format/testing/txn-bytes.ts';
 import { isZooKeeperMissing } from '../../e2e/testing/zookeeper-ensemble.ts';
-import { diskIn } from './examine.ts';
+import { answerIn, diskIn } from './examine.ts';
 import { ServerShell } from './server-shell.ts';
 
 type Files = Readonly<Record<string, Uint8Array | string>>;
 let installation: Installation;
 
-function logOf(zxids: readonly number[], session = 7n): Files {
-  const write = dataSet('/a', { data: 'several\nlines\nand\0binary\ndata', version: 1 });
+function logOf(zxids: readonly number[], session = 7n, data = 'several\nlines\nand\0binary\ndata'): Files {
+  const write = dataSet('/a', { data, version: 1 });
   const records = zxids.map((zxid) => txn(zxid, opcodes.setData, write, { session, timeMs: 1e12 }));
   return { [`log.${zxids[0]?.toString(16)}`]: txnLog(...records) };
 }
+
+/** Gives the record at this index a length that ZooKeeper rejects. All records have the same size. */
+function withWrongLength(log: Files, index: number): Files {
+  const [name = '', content = ''] = Object.entries(log)[0] ?? [];
+  const bytes = Buffer.from(content);
+  bytes[16 + index * (bytes.readInt32BE(24) + 13) + 8] = 0x40;
+  return { [name]: bytes };
+}
+
+const zxids = (first: number, last: number) =>
+  Array.from({ length: last - first + 1 }, (_, at) => 0x100000000 + first + at);
 
 function serverWith(files: Files, id = 1): ServerShell {
   const directory = new ServerDirectory(join(temporaryFolder(), 'Application Support'), id);
@@ -49,7 +60,7 @@ describe.skipIf(isZooKeeperMissing)('the routine', { tags: ['posix'], timeout: 1
     ['no files', {}, 0],
     [
       'a snapshot that is newer than its log',
-      { ...logOf([0x100000001]), 'snapshot.200000009': 'tree' },
+      { ...logOf([0x100000001]), 'snapshot.200000009': 'tree/' },
       0x200000009,
     ],
     [
@@ -71,36 +82,97 @@ describe.skipIf(isZooKeeperMissing)('the routine', { tags: ['posix'], timeout: 1
     expect(ids).toEqual([expect.stringMatching(/^0x100000001\/0x7\/\w+@1\/3\/1000000000$/)]);
   });
 
-  it('reads only the newest of many logs', async () => {
-    const logs = Array.from({ length: 30 }, (_, at) => logOf([0x100000001 + at]));
-    const { lastZxid, last } = await readDisk(serverWith(Object.assign({}, ...logs)));
-    expect([lastZxid, last.match(/zkTxnLogToolkit/g)?.length]).toEqual([0x10000001e, 3]);
+  it('reads only the logs that a start would load', async () => {
+    const logs = zxids(1, 30).map((zxid) => logOf([zxid]));
+    const { lastZxid, last } = await readDisk(
+      serverWith(Object.assign({ 'snapshot.10000001d': 'tree/' }, ...logs)),
+    );
+    expect([lastZxid, last.match(/zkTxnLogToolkit/g)?.length]).toEqual([0x10000001e, 2]);
+  });
+
+  it.each([
+    [
+      'a status of the script',
+      '\nFAILED: x\nUnknown: x\nDamaged: x\nNO_TOOL\nsh: jq: command not found\nVerified\n',
+    ],
+    [
+      'the output of the tool',
+      "\n1/4/27, 2:34:31 PM UTC session 0x7 cxid 0x1 zxid 0x100000004 delete '/a\nCRC ERROR - 1/4/27, 2:34:31 PM UTC session 0x7 cxid 0x1 zxid 0x900000001 error -1\nEOF reached after 1 txns.\n",
+    ],
+    ['3 MB', 'x'.repeat(3_000_000)],
+  ])('reads an intact log whose values have %s', async (_, value) => {
+    const { lastZxid, last } = await readDisk(serverWith(logOf(zxids(1, 3), 7n, value)));
+    expect([lastZxid, answerIn(last)], last).toEqual([0x100000003, 'yes']);
+    expect(last).not.toMatch(/FAILED|Unknown|Damaged|Verified/);
   });
 
   it.each<[string, Files, string]>([
-    ['continued the history', logOf([0x100000001, 0x100000002, 0x200000001]), 'Answer: yes'],
-    ['was restored and began a later epoch', logOf([0x100000001, 0x200000001]), 'is not among the 2'],
-    ['was emptied and reused the epoch', logOf([0x100000001, 0x100000002], 8n), 'another transaction'],
-    ['has only a later snapshot', { 'snapshot.200000009': 'tree' }, 'hides its history'],
-    ['has purged its older logs', logOf([0x100000400]), 'begin later'],
+    ['a missing log', { ...logOf(zxids(1, 2)), ...logOf(zxids(5, 6)) }, 'no'],
+    ['no log after its snapshot', { 'snapshot.100000002': 'tree/', ...logOf(zxids(5, 6)) }, 'no'],
+    [
+      'an incomplete snapshot in place of a log',
+      { 'snapshot.100000004': 'tree', ...logOf(zxids(5, 6)) },
+      'no',
+    ],
+    [
+      'a snapshot in place of a log',
+      { ...logOf(zxids(1, 2)), 'snapshot.100000004': 'tree/', ...logOf(zxids(5, 6)) },
+      'yes',
+    ],
+    ['a later epoch', { ...logOf(zxids(1, 2)), ...logOf([0x300000001]) }, 'yes'],
+    ['a later epoch without its beginning', { ...logOf(zxids(1, 2)), ...logOf([0x300000002]) }, 'no'],
+    ['a log that the tool cannot read', withWrongLength(logOf(zxids(1, 4)), 2), 'unknown'],
+    [
+      'such a log before another',
+      { ...withWrongLength(logOf(zxids(1, 4)), 2), ...logOf(zxids(5, 6)) },
+      'unknown',
+    ],
+  ])('answers whether the logs can be read without a gap on a server with %s', async (_, files, answer) => {
+    const { last } = await readDisk(serverWith(files));
+    expect([answerIn(last), last.includes('Damaged')], last).toEqual([answer, answer === 'no']);
+  });
+
+  it.each<[string, Files, string]>([
+    ['has all that can be read', logOf(zxids(1, 4)), 'unknown'],
+    ['lacks some of that', logOf(zxids(1, 1)), 'no'],
+  ])('never confirms a log that the tool cannot read, on a server that %s', async (_, files, answer) => {
+    expect(answerIn(await search(withWrongLength(logOf(zxids(1, 4)), 2), files))).toBe(answer);
+  });
+
+  it.each<[string, Files, RegExp]>([
+    ['continued the history', logOf([0x100000001, 0x100000002, 0x200000001]), /Answer: yes/],
+    [
+      'was restored and began a later epoch',
+      logOf([0x100000001, 0x200000001]),
+      /is not among the 2.*Answer: no/s,
+    ],
+    [
+      'was emptied and reused the epoch',
+      logOf([0x100000001, 0x100000002], 8n),
+      /another transaction.*Answer: no/s,
+    ],
+    ['has only a later snapshot', { 'snapshot.200000009': 'tree/' }, /hides its history.*Answer: unknown/s],
+    [
+      'has purged its older logs',
+      { 'snapshot.100000400': 'tree/', ...logOf([0x100000400]) },
+      /do not cover.*Answer: unknown/s,
+    ],
     [
       'has logged it, and then received the snapshot of another history',
-      { ...logOf([0x100000001, 0x100000002]), 'snapshot.200000000': 'tree', ...logOf([0x200000001]) },
-      'Answer: no',
+      { ...logOf([0x100000001, 0x100000002]), 'snapshot.200000000': 'tree/', ...logOf([0x200000001]) },
+      /Answer: unknown/,
     ],
     [
       'has logged it, and then taken its own snapshot',
-      { ...logOf([0x100000001, 0x100000002, 0x100000003]), 'snapshot.100000003': 'tree' },
-      'Answer: yes',
+      { ...logOf([0x100000001, 0x100000002, 0x100000003]), 'snapshot.100000003': 'tree/' },
+      /Answer: yes/,
     ],
   ])('looks for the last transaction on a server that %s', async (_, files, result) => {
-    const output = await search(logOf([0x100000001, 0x100000002]), files);
-    expect(output).toContain(result);
-    expect(output.includes('Answer: yes')).toBe(result === 'Answer: yes');
+    expect(await search(logOf([0x100000001, 0x100000002]), files)).toMatch(result);
   });
 
   it('notices transactions that a server has only in a snapshot', async () => {
-    const wanted = { ...logOf([0x100000001]), 'snapshot.100000009': 'tree' };
+    const wanted = { ...logOf([0x100000001]), 'snapshot.100000009': 'tree/' };
     expect(await search(wanted, logOf([0x100000001, 0x200000001]))).toContain('Answer: no');
   });
 

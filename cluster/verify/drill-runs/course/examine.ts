@@ -36,6 +36,8 @@ export interface Examined<Own extends Shell = Shell> extends Disk {
   readonly voters: readonly string[];
 }
 
+export const answerIn = (output: string) =>
+  (['yes', 'no', 'unknown'] as const).find((it) => new RegExp(`^Answer: ${it} `, 'm').test(output));
 export const modeIn = (answer: string): string | undefined =>
   /^Mode: (leader|follower|observer|standalone)/m.exec(answer)?.[1];
 export const isLeader = ({ mode }: Pick<Examined, 'mode'>): boolean =>
@@ -48,15 +50,16 @@ export async function examine<Own extends Shell>(shell: Own, type: Shell['type']
     await type('readLog'),
     await type('serverList'),
   ];
+  const last = await type('last');
   return {
     shell,
     mode: modeIn(answer),
-    hasFailed: answer.includes('This server has failed'),
+    hasFailed: answerIn(answer) !== 'yes' || answerIn(last) === 'no',
     answer,
     errors,
     myid: Number(/myid:(.*)/.exec(configuration)?.[1]),
     voters: /^Voters: ([\d ]+) \(/m.exec(configuration)?.[1]?.split(' ') ?? [],
-    ...diskIn(await type('last')),
+    ...diskIn(last),
   };
 }
 

@@ -19,7 +19,7 @@ import {
   tree,
 } from '#drills/course/routine.ts';
 import type { TaughtCommand } from '#drills/course/taught-commands.ts';
-import { type Examined, examine, isLeader, type Placeholders, type Shell } from './examine.ts';
+import { answerIn, type Examined, examine, isLeader, type Placeholders, type Shell } from './examine.ts';
 
 /** What the page leaves to the reader's knowledge of the installation. */
 export interface Knowledge<Own extends Shell> {
@@ -67,7 +67,7 @@ export class RoutineOperator<Own extends Shell> {
       const examineOne = (shell: Own) => examine(shell, (command) => this.type(shell, command));
       for (const _ of ['first', 'second']) {
         this.servers = await Promise.all(this.shells.map(examineOne));
-        if (this.servers.some(isLeader) || this.servers.every(({ hasFailed }) => hasFailed)) break;
+        if (this.servers.some(isLeader) || this.servers.every(({ mode }) => mode === undefined)) break;
       }
       return;
     }
@@ -89,7 +89,7 @@ export class RoutineOperator<Own extends Shell> {
   async #find(server: Examined<Own> | undefined, others: readonly Examined<Own>[]): Promise<Answer> {
     if (server === undefined) return 'other';
     this.#search = await this.type(server.shell, 'find', { ID: others.flatMap(({ ids }) => ids) });
-    return (['yes', 'no'] as const).find((it) => this.#search.includes(`Answer: ${it}`)) ?? 'other';
+    return answerIn(this.#search) ?? 'other';
   }
 
   async #askSince(): Promise<Answer> {
@@ -98,19 +98,26 @@ export class RoutineOperator<Own extends Shell> {
     let witnesses = servers.filter(({ hasFailed }) => !hasFailed);
     for (const ID of ids) {
       const outputs = await Promise.all(witnesses.map(({ shell }) => this.type(shell, 'since', { ID })));
-      witnesses = witnesses.filter((_, at) => outputs[at]?.includes('Answer: yes'));
+      witnesses = witnesses.filter((_, at) => outputs[at]?.includes('has kept running'));
     }
     const doListsAgree = new Set(servers.map(({ voters }) => voters.join())).size === 1;
-    return ids.length > 0 && witnesses.length * 2 > servers.length && doListsAgree ? 'yes' : 'other';
+    return ids.length > 0 && witnesses.length * 2 > (servers[0]?.voters.length ?? 0) && doListsAgree
+      ? 'yes'
+      : 'other';
   }
 
   async #findNewest(): Promise<Answer> {
+    let ofMajority: { newest: Examined<Own>; search: string } | undefined;
     for (const server of this.servers) {
       this.newest = server;
       const others = this.servers.filter((other) => other !== server);
       if ((await this.#find(server, others)) === 'yes') return 'yes';
+      if (this.#search.includes('A majority has data'))
+        ofMajority ??= { newest: server, search: this.#search };
     }
-    return 'other';
+    if (ofMajority === undefined) return 'other';
+    [this.newest, this.#search] = [ofMajority.newest, ofMajority.search];
+    return 'unknown';
   }
 
   async #repair(): Promise<void> {
@@ -118,6 +125,8 @@ export class RoutineOperator<Own extends Shell> {
     while ('question' in node) node = branchFor(node, await this.answer(node));
     this.leaf = node;
     await this.carryOut(node.lines);
+    // The operator decides to go on wherever the page leaves that open.
+    if (node.afterDecision !== undefined) await this.carryOut(node.afterDecision.lines);
     if (this.rare !== undefined) await this.carryOut(rareCases[this.rare].lines);
   }
 
@@ -152,12 +161,13 @@ export class RoutineOperator<Own extends Shell> {
 
   /** The placeholders of each use of an instruction on a server. Empty if its condition does not hold there. */
   #uses(name: InstructionName, { last, errors, myid, answer }: Examined<Own>): readonly Placeholders[] {
-    const isDamaged = last.includes('Damaged') || errors.includes('Unable to load database');
+    const isDamaged = answerIn(last) !== 'yes' || errors.includes('Unable to load database');
     const conditions: Partial<Record<InstructionName, boolean>> = {
       restartInTurn: this.hasChange || this.servers.some((server) => server.last.includes('Deleted')),
       clearDamaged: isDamaged,
       clearOthers: isDamaged || this.#search.includes(`Clear server ${myid}:`),
-      trimNewest: last.includes('has no header'),
+      trimFailed: /^Empty/m.test(last),
+      trimNewest: /^Empty/m.test(last),
     };
     if (name === 'repeatWrites') return this.#writes;
     if (name === 'listWrites')
@@ -175,7 +185,7 @@ export class RoutineOperator<Own extends Shell> {
       this.abandoned = servers.filter(({ voters }) => voters.length < most);
     } else if (leaders.length === 0 && / [1-9]\d* corrupt/.test(highest?.last ?? ''))
       this.rare = 'corruptLogs';
-    else if (this.#search.includes('Answer: no') && leaders[0]?.errors.includes('as it has seen zxid')) {
+    else if (answerIn(this.#search) === 'no' && leaders[0]?.errors.includes('as it has seen zxid')) {
       this.rare = 'staleQuorum';
       [this.newest] = failed;
       this.abandoned = servers.filter(({ hasFailed }) => !hasFailed);

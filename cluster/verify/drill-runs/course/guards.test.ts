@@ -1,0 +1,209 @@
+// Tests the guards and the verdicts of the routine's script against stand-ins, which all share one host.
+import { existsSync, mkdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { type StandIn, startStandIns } from './testing/stand-ins.ts';
+
+type Servers = Awaited<ReturnType<typeof startStandIns>>;
+type Change = (servers: Servers) => unknown;
+
+const options = { tags: ['linux'], timeout: 120_000 };
+const refusal = (reason: RegExp) => ({ code: 2, output: expect.stringMatching(reason) });
+const running = (servers: Servers) => servers.map(({ isRunning }) => isRunning);
+const ownStop = "OWN_STOP='kill $pid'";
+
+describe('zk_stop', options, () => {
+  it.each<[string, Change, string?]>([
+    ['another server is down', ([, second]) => second.crash()],
+    ['another server is in no quorum', ([, second]) => (second.mode = 'not serving')],
+    [
+      'PEERS names this server',
+      ([, second]) => second.crash(),
+      'PEERS=2=127.0.0.1:$(zkr_setting clientPort zoo.cfg)',
+    ],
+    ['two servers have one id', ([, second]) => (second.runningId = 3)],
+    ['a server of another ensemble has the address', ([, it]) => (it.history = { ...it.history, zxid: 9 })],
+    ['the leader counts five voters', ([, , leader]) => (leader.runningVoters = [1, 2, 3, 4, 5])],
+    ['the list has groups', () => undefined, 'echo group.1=1:2:3 >>zoo.cfg'],
+  ])('keeps a server if %s', async (_, change, setting = ':') => {
+    const servers = await startStandIns();
+    await change(servers);
+    expect(await servers[0].run(`${setting}; ${ownStop}; zk_stop`)).toEqual(refusal(/Nothing was stopped/));
+    expect(servers[0].isRunning).toBe(true);
+  });
+
+  it('asks for the voters of release 3.4 after an edit of the list', async () => {
+    const servers = await startStandIns();
+    const [first] = servers;
+    for (const server of servers) server.runningVoters = [];
+    utimesSync(join(first.folder, 'zoo.cfg'), 0, Date.now() / 1_000 + 60);
+    expect(await first.run(`${ownStop}; zk_stop`)).toEqual(refusal(/Set VOTERS/));
+    first.history.hasStopZnode = false;
+    expect(await first.run(`${ownStop} VOTERS='1 2 3'; zk_stop`)).toMatchObject({ code: 0 });
+  });
+
+  it('stops only one of two servers on which it is typed at once', async () => {
+    const servers = await startStandIns();
+    await Promise.all(servers.slice(0, 2).map((it) => it.run("OWN_STOP='sleep 1; kill $pid'; zk_stop")));
+    expect(running(servers).filter(Boolean)).toHaveLength(2);
+  });
+
+  it('ends only its own process, although STOP would end all', async () => {
+    const servers = await startStandIns();
+    expect(await servers[0].run('zk_stop')).toMatchObject({ code: 0 });
+    expect(running(servers)).toEqual([false, true, true]);
+  });
+});
+
+describe('zk_hold', options, () => {
+  it('does not run STOP for a stopped server beside others, or for a serving one', async () => {
+    const servers = await startStandIns();
+    await servers[0].crash();
+    const results = await Promise.all(servers.map((server) => server.run('zk_hold')));
+    expect([results.map(({ code }) => code), running(servers)]).toEqual([
+      [0, 0, 0],
+      [false, true, true],
+    ]);
+  });
+
+  it('runs STOP for a stopped server that is alone on its host', async () => {
+    const servers = await startStandIns();
+    for (const server of servers) await server.crash();
+    await servers[0].run("STOP='touch held'; zk_hold");
+    expect(existsSync(join(servers[0].folder, 'held'))).toBe(true);
+  });
+
+  it('asks for a command of its own if a supervisor starts the server again', async () => {
+    const servers = await startStandIns();
+    const [first] = servers;
+    first.mode = 'not serving';
+    first.onExit(() => void first.start());
+    expect(await first.run('zk_stop')).toEqual(refusal(/Set OWN_STOP/));
+    expect(running(servers)).toEqual([true, true, true]);
+  });
+});
+
+describe('zk_start', options, () => {
+  it('starts a server on logs with a gap only with --force, and copies them even then', async () => {
+    const [first] = await startStandIns();
+    await first.crash();
+    first.writeLog([7, 8]);
+    const start = 'zkr_wait_for_start() { :; }; zk_start';
+    expect(await first.run(start)).toEqual(refusal(/a gap between 0x100000003 and 0x100000007/));
+    expect(existsSync(join(first.folder, 'started'))).toBe(false);
+    expect(await first.run(`${start} --force && ls started zk-copy-*/data/version-2`)).toMatchObject({
+      code: 0,
+    });
+  });
+});
+
+describe('the configuration', options, () => {
+  /** The file of a package that was installed and never used. It has the same client port. */
+  function installPackage({ folder, port }: StandIn): string {
+    const home = join(folder, '../package');
+    mkdirSync(join(home, 'data'), { recursive: true });
+    writeFileSync(join(home, 'data/myid'), 'Replace this text with a number from 1 to 255.\n');
+    writeFileSync(join(home, 'zoo.cfg'), `dataDir=${home}/data\nclientPort=${port}\n`);
+    return home;
+  }
+
+  it('comes from the process, and is kept for the time after its stop', async () => {
+    const [first, ...others] = await startStandIns();
+    installPackage(first);
+    expect(await first.run('CONF=; zk_last')).toEqual(refusal(/several configurations/));
+    for (const other of others) await other.crash();
+    const expected = { code: 0, output: expect.stringContaining('Last: 0x100000003/0x7/0x1@1/') };
+    expect(await first.run('CONF=; zk_last')).toEqual(expected);
+    await first.crash();
+    expect(await first.run('CONF=; zk_last')).toEqual(expected);
+  });
+
+  it('is not taken from an unused installation', async () => {
+    const servers = await startStandIns();
+    const [first] = servers;
+    const home = installPackage(first);
+    expect(await first.run(`CONF=${home}/zoo.cfg; zk_copy`)).toEqual(refusal(/no process runs with/));
+    for (const server of servers) await server.crash();
+    expect(await first.run('CONF=; zk_copy')).toEqual(refusal(/Set CONF/));
+    const withOldList = `grep ^server zoo.cfg >>${home}/zoo.cfg; CONF=; zk_copy`;
+    expect(await first.run(withOldList)).toEqual(refusal(/Nothing shows that the server starts with/));
+  });
+
+  it('does not take the answer of another process for that of this server', async () => {
+    const [first, second] = await startStandIns();
+    expect(await first.run(`PORT=${second.port}; zk_ask`)).toEqual(refusal(/Another process/));
+    expect(await first.run('PORT=1; zk_ask')).toEqual({
+      code: 1,
+      output: expect.stringMatching(/^Answer: unknown/m),
+    });
+  });
+});
+
+describe('zk_check', options, () => {
+  /** Runs step 1, and step 4 on the followers. The change comes just before the leader's verdict. */
+  async function verdictAfter(change: Change, earlier: Change = () => undefined) {
+    const servers = await startStandIns();
+    await earlier(servers);
+    await Promise.all(servers.map((server) => server.run('zk_last')));
+    for (const server of servers.slice(0, 2)) await server.run('zk_check');
+    await change(servers);
+    return servers[2].run('zk_check');
+  }
+
+  it('says what it has compared', async () => {
+    expect(await verdictAfter(([first]) => (first.digestMismatches = 0))).toEqual({
+      code: 0,
+      output: expect.stringMatching(/^Verified: .*same number of znodes.*no digest mismatch: 1\./ms),
+    });
+  });
+
+  it.each<[string, Change, RegExp]>([
+    ['has exited', ([first]) => first.crash(), /Server 1: UNKNOWN. It does not answer.*^UNKNOWN/ms],
+    [
+      'has left the quorum',
+      ([first]) => (first.mode = 'not serving'),
+      /Server 1: NOT SERVING.*^NOT VERIFIED/ms,
+    ],
+    [
+      'lacks znodes',
+      ([first]) => (first.znodes = 4),
+      /it has 4 znodes, and the leader has 5.*^NOT VERIFIED/ms,
+    ],
+    [
+      'has other values',
+      ([it]) => Object.assign(it, { hasOtherTree: true, digestMismatches: 0 }),
+      /digest.*^NOT VERIFIED/ms,
+    ],
+    ['has the id of another', ([first]) => (first.runningId = 2), /not shown to be server 1.*^UNKNOWN/ms],
+  ])('does not verify an ensemble in which a follower %s since its own check', async (_, change, verdict) => {
+    const { code, output } = await verdictAfter(change);
+    expect({ code, output }).toEqual({ code: 1, output: expect.stringMatching(verdict) });
+    expect(output).not.toContain('Verified');
+  });
+
+  it('does not compare trees at different zxids', { tags: ['slow'] }, async () => {
+    const { output } = await verdictAfter(([first]) => (first.history.isBusy = true));
+    expect(output).toMatch(/never seen at the leader's zxid.*^UNKNOWN/ms);
+  });
+
+  it('names a write that all servers have lost', async () => {
+    const restore: Change = async (servers) => {
+      await servers[0].run('zk_last');
+      for (const server of servers) server.writeLog([1, 2]);
+    };
+    const { output } = await verdictAfter(() => undefined, restore);
+    expect(output).toMatch(/Server 1: NOT IN SERVICE.*^NOT VERIFIED/ms);
+  });
+
+  it('remembers a gap that a later snapshot hides', async () => {
+    const { output } = await verdictAfter(
+      () => undefined,
+      async ([first]) => {
+        first.writeLog([7]);
+        await first.run('zk_last');
+        rmSync(join(first.folder, 'data/version-2/log.100000007'));
+      },
+    );
+    expect(output).toContain('Server 1: UNKNOWN. Its logs had a gap');
+  });
+});
