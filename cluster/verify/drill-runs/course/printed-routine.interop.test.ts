@@ -122,7 +122,7 @@ describe.skipIf(!hasZooKeeper)('the printed routine', { tags: ['linux'], timeout
       [leader, 'JARS=/missing', ['zk_last', find, 'zk_check'], 'set JARS'],
       [leader, 'java() { no-such-program; }', ['zk_last', find], 'Put java on the PATH'],
       [leader, 'zk_pid() { no-such-program; }', ['zk_ask', 'zk_copy', 'zk_clear'], 'zk_pid'],
-      [leader, 'zk_pid() { false; }', ['zk_hold', 'zk_clear'], 'finds no process'],
+      [leader, 'zk_pid() { false; }', ['zk_clear'], 'is running'],
       [leader, 'PORT=1', ['zk_stop'], 'Nothing was stopped'],
       [leader, 'COPY=/missing', ['zk_copy'], 'does not exist'],
       [leader, 'df() { echo; echo disk 900000 800000 90000 90% /; }', ['zk_copy'], 'must stay free'],
