@@ -125,15 +125,16 @@ zkr_find_server() {
   notes=zk-notes-$(zkr_print "$conf" | cksum | cut -d ' ' -f 1)
   jars=${JARS:-$(zkr_find_jars)}
   data=$(zkr_setting dataDir 2>/dev/null)
+  # A relative folder is known only to a shell in the server's own folder.
+  case $data:$conf in /* | *:"$(pwd -P)"/*) is_located=1 ;; *) is_located='' data='' ;; esac
   zkr_select_process
   file=$(zkr_file_of "${pid:-none}")
   if [ -n "$pid" ] && [ -z "$CONF" ]; then zkr_remember_configuration; fi
   if [ -f "$file" ] && [ "$(zkr_root_of "$pid")$(zkr_real_path "$file")" -ef "$file" ]; then conf=$(zkr_real_path "$file"); fi
   zkr_read_configuration
   [ -n "$port" ] || zkr_fail "$conf has no client port without TLS. Set PORT, or use muster recover."
-  case $pid:$data:$conf in :[!/]*:"$(pwd -P)"/*) ;; :[!/]*)
-    zkr_fail "The dataDir in $conf is relative. Change to the folder from which the server starts, or make it absolute." ;;
-  esac
+  [ -n "$pid$is_located" ] ||
+    zkr_fail "The dataDir in $conf is relative. Change to the folder from which the server starts, or make it absolute."
 }
 
 # ---- Its data folders -----------------------------------------------------------------------------------------------

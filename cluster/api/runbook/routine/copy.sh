@@ -91,6 +91,7 @@ zkr_note_copy() {
     data=$copy/data logs=$copy/datalog pid=
     [ -d "$logs" ] || logs=$data
     zkr_describe_data
+    description=$(zkr_print "$description" | grep -v 'in its memory')
     zkr_note_description "$copy"
   ) || exit
 }

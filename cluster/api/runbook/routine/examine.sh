@@ -7,8 +7,8 @@ zk_ask() (
   zkr_print "$answer" | grep -E '^(Zxid|Mode|Node)|serving' || echo 'No Mode'
   zkr_missing_volumes | sed 's/^/Not mounted: /'
   if zkr_is_serving "$mode"; then zkr_answer yes 'This server is serving.'; fi
-  [ -z "$has_other_ports" ] ||
-    zkr_answer unknown "Its process does not listen on port $port. If it has started with another client port, set PORT."
+  [ -z "$has_no_socket" ] ||
+    zkr_answer unknown 'Its process has no client port that answers. It may still be starting. If you know the port, set PORT.'
   zkr_answer no 'This server has failed.'
 )
 

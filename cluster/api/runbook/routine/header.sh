@@ -25,8 +25,8 @@
 #   CONF      zoo.cfg or zookeeper.properties. Default: the file of the running process. For a stopped server: the
 #             file of its last process, or the only one in the usual places that is in use and that START belongs to.
 #   JARS      ZooKeeper's class path. Default: the installation that contains CONF, or Debian's jar.
-#   HOST      The address of this server's client port. Default: from CONF, or 127.0.0.1.
-#   PORT      Its client port. Default: from CONF.
+#   HOST      The address of this server's client port, if its process does not show it. Default: from CONF.
+#   PORT      Its client port, likewise.
 #   PEERS     The client ports of the others, as '2=zk-2:2181 3=zk-3:2181'. Default: the server list, or PORT.
 #   VOTERS    The ids with which the running servers have started, as '1 2 3'. Only release 3.4 cannot report them.
 #   COPY      The folder for copies and notes. Default: /var/tmp.

@@ -29,20 +29,33 @@ zkr_mode_of_answer() {
 zkr_is_serving() { case $1 in leader | follower | observer | standalone) return 0 ;; *) return 1 ;; esac }
 zkr_is_leader() { [ "$mode" = leader ] || [ "$mode" = standalone ]; }
 
+# Sets address and port to the client socket among the given ones. The configuration may have been edited since the start.
+# The ports that it names for other purposes, and the default of the AdminServer, get no request.
+zkr_choose_socket() {
+  socket=$(zkr_print "$1" | grep "^$port " || zkr_print "$1" | while read -r number host; do
+    if [ "${host:--}" = - ] || [ "$number" = 8080 ]; then continue; fi
+    if grep -hE "^[^#;]*[:=] *$number([^0-9]|\$)" "$conf" "$list" | grep -qv '^ *clientPort'; then continue; fi
+    if [ "$(zkr_srvr "$host" "$number" | zkr_mode_of_answer)" != 'no answer' ]; then echo "$number $host" && break; fi
+  done)
+  [ -n "$socket" ] || return 1
+  port=${socket%% *}
+  [ "${socket##* }" = - ] || address=${socket##* }
+}
+
 # Sets mode, and answer to the server's own answer. Another server can listen on the port of the configuration.
 zkr_read_mode() {
   command -v bash >/dev/null || zkr_fail 'Bash is needed to ask the servers. Install it.'
-  answer=$(zkr_srvr "$address" "$port")
-  mode=$(zkr_print "$answer" | zkr_mode_of_answer)
-  has_other_ports=
-  if ! zkr_is_running; then
-    [ "$mode" = 'no answer' ] ||
-      zkr_fail "A server answers on port $port, but no process runs with $conf. Correct CONF, PORT or zk_pid."
-    mode=stopped
-  elif ports=$(zkr_listening_ports) && ! zkr_has "^$port\$" "$ports"; then
-    [ "$mode" = 'no answer' ] || zkr_fail "Another process than $pid answers on port $port. Correct PORT."
-    has_other_ports=1
+  answer='' has_no_socket=''
+  if zkr_is_running && sockets=$(zkr_listening_sockets) && ! zkr_choose_socket "$sockets"; then
+    has_no_socket=1
+  else
+    answer=$(zkr_srvr "$address" "$port")
   fi
+  mode=$(zkr_print "$answer" | zkr_mode_of_answer)
+  if [ -n "$pid" ]; then return; fi
+  if [ "$mode" = 'no answer' ]; then mode=stopped && return; fi
+  zkr_is_running || zkr_fail "A server answers on port $port, but no process runs with $conf. Correct CONF, PORT or zk_pid."
+  zkr_read_mode
 }
 
 zkr_address_of() { getent hosts "$1" 2>/dev/null | awk 'NR == 1 { print $1 }' | grep . || echo "$1"; }

@@ -87,15 +87,19 @@ zkr_open_files() {
   if zkr_has_proc; then find "/proc/$pid/fd" -type l -exec readlink {} + 2>/dev/null; else zkr_lsof "$pid"; fi
 }
 
-# Prints the ports on which the process listens. Fails if this user or this network namespace cannot see them.
-zkr_listening_ports() {
+# Prints "PORT ADDRESS" for each socket on which the process listens. The address is one at which this host reaches the
+# socket, or "-" for IPv6. Fails if this user or this network namespace cannot see the sockets.
+zkr_listening_sockets() {
   if zkr_has_proc; then
     [ "/proc/$pid/ns/net" -ef /proc/self/ns/net ] || return 1
     { zkr_open_files; cat /proc/net/tcp /proc/net/tcp6 2>/dev/null; } |
-      awk '/^socket:/ { own[$0] } $4 == "0A" && ("socket:[" $10 "]") in own { sub(/.*:/, "", $2); print $2 }' |
-      while read -r number; do echo $((0x$number)); done
+      awk '/^socket:/ { own[$0] } $4 == "0A" && ("socket:[" $10 "]") in own { print $2 }' |
+      sed -E 's/^0{16}FFFF0000//; s/^0*:/0100007F:/' | while IFS=: read -r bytes number; do
+      if [ ${#bytes} -gt 8 ]; then echo "$((0x$number)) -" && continue; fi
+      echo "$((0x$number)) $((0x$bytes & 255)).$((0x$bytes >> 8 & 255)).$((0x$bytes >> 16 & 255)).$((0x$bytes >> 24))"
+    done
   else
     [ -n "$(zkr_lsof "$pid" -d cwd)" ] || return 1
-    zkr_lsof "$pid" -iTCP -sTCP:LISTEN | sed 's/.*://'
+    zkr_lsof "$pid" -iTCP -sTCP:LISTEN | sed -E 's/^\*/127.0.0.1/; s/^\[.*\]/-/; s/(.*):(.*)/\2 \1/'
   fi
 }

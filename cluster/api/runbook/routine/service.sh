@@ -214,13 +214,8 @@ zkr_wait_for_start() {
   deadline=$(($(date +%s) + 90)) exits=0 started=
   while [ "$(date +%s)" -lt "$deadline" ]; do
     sleep 1
-    # The process can appear or exit between the two questions, so they are not required to agree here.
-    mode=$(zkr_srvr "$address" "$port" | zkr_mode_of_answer)
-    if ! zkr_is_running || [ "$pid" != "${started:-$pid}" ]; then
-      exits=$((exits + 1)) mode='no answer'
-    elif ports=$(zkr_listening_ports) && ! zkr_has "^$port\$" "$ports"; then
-      mode='no answer'
-    fi
+    zkr_read_mode
+    if [ -z "$pid" ] || [ "$pid" != "${started:-$pid}" ]; then exits=$((exits + 1)); fi
     started=$pid
     if zkr_is_serving "$mode"; then echo "Started. Mode: $mode"; return; fi
     [ "$exits" -lt 4 ] || zkr_fail "The server has exited, or START did not start it with $conf. Run zk_log for the reason."

@@ -3,7 +3,7 @@
 # Prints the port of the AdminServer if the process listens on it, and otherwise "-".
 zkr_admin_port() {
   admin=$(zkr_setting admin.serverPort | grep . || zkr_property zookeeper.admin.serverPort)
-  if [ -n "$pid" ] && zkr_has "^${admin:-8080}\$" "$(zkr_listening_ports)"; then echo "${admin:-8080}"; else echo -; fi
+  if [ -n "$pid" ] && zkr_has "^${admin:-8080} " "$(zkr_listening_sockets)"; then echo "${admin:-8080}"; else echo -; fi
 }
 
 # Prints "@report@SERVER@TIME@HOST@ADMIN_PORT@LOGS@" and then "ID=COPY@" for each note, as a valid name of a znode.
@@ -88,7 +88,7 @@ zkr_verify() {
   fi
   if zkr_has '^no ' "$findings"; then echo 'NOT VERIFIED: see the servers above.' && exit 1; fi
   if zkr_has '^unknown ' "$findings" || ! zkr_has '^yes The leader' "$findings"; then
-    echo 'UNKNOWN: nothing was found to be wrong, but the lines above name what could not be compared.' && exit 1
+    echo 'UNKNOWN: the lines above name what could not be compared.' && exit 1
   fi
   if ! zkr_has '^yes Server [0-9]*: it serves' "$findings"; then
     echo 'Verified: this single server serves now, and has its last noted transaction. There is no other tree to compare.' && exit
@@ -169,7 +169,7 @@ zkr_compare_trees() {
   if zkr_use_as_client "$address" "$port" >&3; then result='yes The leader accepts'; else result='no The leader fails'; fi
   zkr_ask_peers | while read -r peer _ host peer_port peer_mode; do
     if [ "$peer_mode" = 'no answer' ]; then
-      echo "unknown Server $peer: UNKNOWN. It does not answer. If it serves on another address than the leader has tried, set PEERS."
+      echo "unknown Server $peer: UNKNOWN. It does not answer, so it may be down. If it has another client port, set PEERS."
       continue
     elif ! zkr_is_serving "$peer_mode"; then
       echo "no Server $peer: NOT SERVING. It answers at $host:$peer_port, but is in no quorum." && continue

@@ -129,10 +129,15 @@ describe('the configuration', options, () => {
     expect(await first.run(withOldList)).toEqual(refusal(/Nothing shows that the server starts with/));
   });
 
-  it('does not take the answer of another process for that of this server', async () => {
-    const [first, second] = await startStandIns();
-    expect(await first.run(`PORT=${second.port}; zk_ask`)).toEqual(refusal(/Another process/));
-    expect(await first.run('PORT=1; zk_ask')).toEqual({
+  it('has the client port of the process, whatever the file or the settings now say', async () => {
+    const [first, , leader] = await startStandIns();
+    const edit = `sed -i s/^clientPort=.*/clientPort=${leader.port}/ zoo.cfg`;
+    for (const change of [`PORT=${leader.port}`, 'HOST=127.0.0.9', edit])
+      expect(await first.run(`${change}; zk_ask`)).toEqual({
+        code: 0,
+        output: expect.stringContaining('Mode: follower'),
+      });
+    expect(await first.run(`echo secureClientPort=${first.port} >>zoo.cfg; zk_ask`)).toEqual({
       code: 1,
       output: expect.stringMatching(/^Answer: unknown/m),
     });
