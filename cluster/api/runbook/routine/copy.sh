@@ -36,9 +36,9 @@ zkr_require_space() {
   if [ "$logs" != "$data" ]; then needed=$((needed + $(zkr_size_of_copy "$logs/version-2/"))); fi
   for file in $(zkr_deleted_logs | awk '{ print $2 }'); do needed=$((needed + $(zkr_size_of_copy "$file"))); done
   zkr_show "df -Pk $copies"
-  read -r size free device _ <<END
-$(zkr_disk "$copies")
-END
+  # shellcheck disable=SC2046 # Each number is one word.
+  set -- $(zkr_disk "$copies")
+  size=$1 free=$2 device=$3
   [ -n "$free" ] || zkr_fail "The free space of $copies is unknown. Set COPY to another folder."
   reserve=$((needed / 10 + 1024))
   for folder in "$data/version-2/" "$logs/version-2/"; do

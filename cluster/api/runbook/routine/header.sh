@@ -50,6 +50,7 @@ zkr_fail() { printf 'FAILED: %s\n' "$*" >&2; exit 2; }
 zkr_show() { printf '+ %s\n' "$*" >&2; }
 zkr_run() { zkr_show "$@"; "$@"; }
 
+# Older versions of Bash write a here-document to a file, which fails on a full disk. This script therefore has none.
 # The shells differ in what their "echo" does with a backslash.
 zkr_print() { printf '%s\n' "$@"; }
 
@@ -68,6 +69,8 @@ zkr_is_function() { [ "$(command -v "$1")" = "$1" ]; }
 # Every command begins by saying where it runs.
 zkr_begin() {
   set +efu
+  # Without a working awk, a server would seem to have no logs.
+  [ "$(zkr_awk 'BEGIN { print counter("0x100000010") }')" = 16 ] || zkr_fail 'awk does not work. Check the PATH.'
   zkr_find_server
   zkr_read_mode
   zkr_print "Server ${id:-without an id} on $(uname -n) ($mode)"

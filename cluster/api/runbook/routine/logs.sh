@@ -108,9 +108,8 @@ $word
     reason == "" && /Exception|Error|partial|Invalid|not found|No such/ { reason = substr($0, 1, 160) }
     END {
       if (status == 0 && counted != "" && counted == count + 0) exit
-      if (!count && (status >= 126 || reason ~ /main class|NoClassDefFound|ClassVersion/)) print "NO_TOOL"
-      else if (status == 0) print "MISCOUNTED"
-      else print "UNREADABLE", (within == "" && reason != "" ? reason : "exit code " status)
+      if (!count && (status == 126 || status == 127 || reason ~ /main class|NoClassDefFound|ClassVersion/)) print "NO_TOOL"
+      else if (status != 0) print "UNREADABLE", (within == "" && reason != "" ? reason : "exit code " status)
       exit 1
     }' -v word="$word" -v width="${zkr_width:-4000}"
 }
@@ -120,9 +119,10 @@ zkr_read_logs() {
   while read -r _ file; do
     zkr_show "zkTxnLogToolkit.sh $file"
     records=$(zkr_run_tool persistence.TxnLogToolkit "$file") || case $(zkr_print "$records" | tail -n 1) in
-    MISCOUNTED) records='UNREADABLE its count differs from the transactions that it has printed' ;;
     # The toolkit of release 3.5 fails at a znode without a value. The older tool of that release does not.
     UNREADABLE*NullPointerException*) older=$(zkr_run_tool LogFormatter "$file") && records=$older ;;
+    UNREADABLE* | NO_TOOL) ;;
+    *) records='UNREADABLE its output does not confirm the number of transactions' ;;
     esac
     [ -z "$records" ] || zkr_print "$records" |
       sed "\$s,^UNREADABLE,Unknown: ZooKeeper's tool cannot read ${file##*/} to its end:,"
@@ -143,9 +143,8 @@ zkr_served_zxid() { zkr_print "$answer" | zkr_field Zxid | grep -vE '^0x0$|00000
 # a gap in the zxids. Only the comparison of the trees finds that.
 # shellcheck disable=SC2016 # The text is a program of awk.
 zkr_describe_data() {
-  read -r snapshot file <<END
-$(zkr_snapshots | tail -n 1)
-END
+  snapshot=$(zkr_snapshots | sed -n '$s/^ *//p')
+  file=${snapshot#* } snapshot=${snapshot%% *}
   description=$(zkr_logs_from "${snapshot:-0x0}" | zkr_read_logs | zkr_awk '
     BEGIN { reached = snapshot }
     /^NO_TOOL/ { print; next }
@@ -181,6 +180,7 @@ END
     }' -v snapshot="${snapshot:-0x0}" -v written="$(date -r "$file" +%s 2>/dev/null)" -v now="$(date +%s)" \
     -v origin="@${id:-0}/$(zkr_current_epoch)" -v served="$(zkr_served_zxid)")
   zkr_fail_without_tool "$description"
+  zkr_has '^[0-9]+ transactions, ' "$description" || zkr_fail 'awk has failed, so the logs were not read.'
 }
 
 zkr_has_gap() { zkr_has '^(Damaged|Unknown): the logs (may )?have a gap' "$description"; }

@@ -149,16 +149,14 @@ zkr_require_other_quorum() {
   if grep -q '^[[:space:]]*group\.' "$list"; then zkr_refuse_stop 'The server list has groups, so a majority may not be a quorum.'; fi
   serving='' lists=$(zkr_voters_in "$(zkr_open_session "$address" "$port" | zkr_parse_list)")
   if [ "$(zkr_print "$answering" | grep -c .)" -ge "$majority" ]; then zkr_wait_for_turn "$address" "$port"; fi
-  while read -r peer _ host peer_port _; do
-    [ -n "$peer" ] || continue
-    if zkr_identify "$peer" "$host" "$peer_port" </dev/null; then
+  for entry in $(zkr_print "$answering" | cut -d ' ' -f 1,3,4 | tr ' ' /); do
+    peer=${entry%%/*} peer_port=${entry##*/} host=$(echo "$entry" | cut -d / -f 2)
+    if zkr_identify "$peer" "$host" "$peer_port"; then
       serving="$serving $peer" lists="$lists,$(zkr_voters_in "$running_list")"
     else
       zkr_unidentified "$peer" "$host" "$peer_port"
     fi
-  done <<END
-$answering
-END
+  done
   if ! zkr_has '[0-9]' "$lists" && [ -n "$serving" ]; then lists=$(zkr_unreported_voters) || exit; fi
   zkr_has '[0-9]' "$lists" || lists=$(zkr_voters_in "$servers")
   shortfall=$(echo "$lists" | tr , '\n' | awk -v serving="$serving " 'NF {

@@ -87,10 +87,12 @@ zkr_verify() {
     zkr_print "  muster recover --from LEADER_COPY$(zkr_print "$findings" | sed -n 's/^copy//p' | sort -u | tr -d '\n')"
   fi
   if zkr_has '^no ' "$findings"; then echo 'NOT VERIFIED: see the servers above.' && exit 1; fi
-  if zkr_has '^unknown ' "$findings" || ! zkr_has '^yes The leader' "$findings"; then
+  # Each server has two results: that of its notes, and that of its tree or, on the leader, of the client's test.
+  count=$(zkr_print "$servers" | grep -c .)
+  if zkr_has '^unknown ' "$findings" || [ "$(zkr_print "$findings" | grep -c '^yes ')" -lt $((2 * (count > 1 ? count : 1))) ]; then
     echo 'UNKNOWN: the lines above name what could not be compared.' && exit 1
   fi
-  if ! zkr_has '^yes Server [0-9]*: it serves' "$findings"; then
+  if [ "$count" -le 1 ]; then
     echo 'Verified: this single server serves now, and has its last noted transaction. There is no other tree to compare.' && exit
   fi
   digests=$(zkr_print "$findings" | sed -n 's/^digest//p' | tr -d '\n')

@@ -97,6 +97,15 @@ describe('zk_start', options, () => {
   });
 });
 
+it.each([
+  ['awk', 'awk() { return 139; }', /awk does not work/],
+  ['Java', 'java() { return 137; }', /^Answer: unknown/m],
+])('gives no answer about the logs if %s fails', options, async (_, failure, output) => {
+  const [first] = await startStandIns();
+  await first.crash();
+  expect((await first.run(`${failure}; zk_last`)).output).toMatch(output);
+});
+
 describe('the configuration', options, () => {
   /** The file of a package that was installed and never used. It has the same client port. */
   function installPackage({ folder, port }: StandIn): string {
@@ -131,7 +140,7 @@ describe('the configuration', options, () => {
 
   it('has the client port of the process, whatever the file or the settings now say', async () => {
     const [first, , leader] = await startStandIns();
-    const edit = `sed -i s/^clientPort=.*/clientPort=${leader.port}/ zoo.cfg`;
+    const edit = `grep -v clientPort zoo.cfg >new; echo clientPort=${leader.port} >>new; mv new zoo.cfg`;
     for (const change of [`PORT=${leader.port}`, 'HOST=127.0.0.9', edit])
       expect(await first.run(`${change}; zk_ask`)).toEqual({
         code: 0,
