@@ -99,6 +99,8 @@ zkr_ask_peers() {
 # Names the leader among the lines of zkr_ask_peers.
 zkr_leader_name() { awk '$5 == "leader" { name = ", server " $1 " (" $3 ")" } END { print "the leader" name }'; }
 
+# The few requests below need no Java. The client of release 3.4 cannot connect on a current one.
+
 # Prints each argument as a 32-bit number of ZooKeeper's protocol, in the escapes of printf.
 zkr_numbers() {
   for number; do
@@ -111,11 +113,23 @@ zkr_connect_request() { printf '%s\\000' "$(zkr_numbers 45 0 0 0 10000 0 0 16 0 
 
 zkr_bytes() { od -An -v -tu1 | tr -s ' \t\n' '\n' | grep .; }
 
+# Prints the requests getData (4) for /zookeeper/config, and closeSession (-11).
+zkr_read_request() { printf '%s/zookeeper/config\\000' "$(zkr_numbers 30 1 4 17)"; }
+zkr_close_request() { zkr_numbers 8 2 -11; }
+
+# zkr_create_request PATH FLAGS: prints the request create (1) for an empty znode that is open to all.
+zkr_create_request() {
+  printf '%s' "$(zkr_numbers $((47 + ${#1})) 1 1 ${#1})$1$(zkr_numbers 0 1 31 5)world$(zkr_numbers 6)anyone$(zkr_numbers "$2")"
+}
+
+# zkr_error_of HOST PORT REQUESTS [BYTES]: prints the error code of the first request in a new session, or nothing.
+zkr_error_of() { zkr_send "$1" "$2" "$(zkr_connect_request)$3" "$4" | zkr_bytes | awk 'NR == 61 { print ($1 ? $1 - 256 : 0) }'; }
+
 # zkr_open_session HOST PORT: prints the id of the server, which is the first byte of each of its session ids. From
-# release 3.5, the server list of its process follows. The requests are getData (4) and closeSession (-11).
+# release 3.5, the server list of its process follows.
 zkr_open_session() {
-  zkr_send "$1" "$2" "$(zkr_connect_request; zkr_numbers 30 1 4 17)/zookeeper/config\\000$(zkr_numbers 8 2 -11)" |
-    zkr_bytes | LC_ALL=C awk 'NR == 13 { print } NR > 65 { printf "%c", ($1 > 31 && $1 < 127 ? $1 + 0 : 10) } END { print "" }'
+  zkr_send "$1" "$2" "$(zkr_connect_request; zkr_read_request; zkr_close_request)" | zkr_bytes |
+    LC_ALL=C awk 'NR == 13 { print } NR > 65 { printf "%c", ($1 > 31 && $1 < 127 ? $1 + 0 : 10) } END { print "" }'
 }
 
 zkr_zxid_of() { zkr_srvr "$1" "$2" | zkr_field Zxid | grep -x '0x[0-9a-f]*'; }

@@ -118,12 +118,10 @@ zkr_refuse_stop() {
 }
 
 # zkr_wait_for_turn HOST PORT: two commands that are typed at once would each count the other's server. Each therefore
-# first creates the same ephemeral znode, which ends with its session after 10 s. The request is create (1), and the
-# answer ends with the error -110 (146) if the znode exists.
+# first creates the same ephemeral znode, which ends with its session after 10 s. The error -110 says that it exists.
 zkr_wait_for_turn() {
-  request="$(zkr_connect_request; zkr_numbers 55 1 1 8)/zk-stop$(zkr_numbers 0 1 31 5)world$(zkr_numbers 6)anyone$(zkr_numbers 1)"
   deadline=$(($(date +%s) + 60)) has_waited=
-  while [ "$(zkr_send "$1" "$2" "$request" 61 | zkr_bytes | sed -n 61p)" = 146 ]; do
+  while [ "$(zkr_error_of "$1" "$2" "$(zkr_create_request /zk-stop 1)" 61)" = -110 ]; do
     [ "$(date +%s)" -lt "$deadline" ] || zkr_refuse_stop 'The znode /zk-stop of another zk_stop still exists.'
     [ -n "$has_waited" ] || echo 'Waiting for an earlier zk_stop.'
     has_waited=1

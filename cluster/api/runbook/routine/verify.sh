@@ -17,28 +17,24 @@ zkr_report() {
       printf "%s@", (hasGap ? "gap" : "-")
       for (i = count; i >= 1; i--) {
         if (copy[i] == "") copy[i] = later; else later = copy[i]
-        sub(/@/, "~", name[i]); gsub(/[ @=,:~"\047]/, "?", copy[i])
+        sub(/@/, "~", name[i]); gsub(/[ @=,:~%\\"\047]/, "?", copy[i])
         if (!seen[name[i]]++) printf "%s=%s@", name[i], copy[i]
       }
     }' | tr / :
 }
 
-zkr_client() {
-  limit=$(zkr_property jute.maxbuffer)
-  zkr_java ${limit:+"-Djute.maxbuffer=$limit"} org.apache.zookeeper.ZooKeeperMain -server "$@"
-}
-
-# zkr_use_as_client HOST PORT: reads and writes. The write is an ephemeral znode whose name carries the report into the
-# leader's log.
+# zkr_use_as_client HOST PORT: reads and writes. The write is an ephemeral sequential znode whose name carries the
+# report into the leader's log. Release 3.4 answers the read with the error -101, because it lacks that znode.
 zkr_use_as_client() {
-  case $1 in *:*) target="[$1]:$2" ;; *) target=$1:$2 ;; esac
-  zkr_show "zkCli.sh -server $target ls /zookeeper"
-  output=$(zkr_client "$target" ls /zookeeper)
-  zkr_has '^\[.*quota.*\]$' "$output" || { zkr_print "The read has failed: $(zkr_print "$output" | tail -n 1)" && return 1; }
-  zkr_show "zkCli.sh -server $target create -e -s /check-NOTES"
-  output=$(zkr_client "$target" create -e -s "/check-$report" '' | sed 's/@.*@//')
-  zkr_print "$output" | grep '^Created /' ||
-    { zkr_print "The write has failed: $(zkr_print "$output" | tail -n 1 | cut -c 1-200)" && return 1; }
+  zkr_show "As a client of $1:$2: get /zookeeper/config, create -e -s /check-NOTES"
+  error=$(zkr_error_of "$1" "$2" "$(zkr_read_request; zkr_close_request)")
+  case $error in 0 | -101) ;; *) echo "The read has failed. Error: ${error:-no answer}" && return 1 ;; esac
+  error=$(zkr_error_of "$1" "$2" "$(zkr_create_request "/check-$report" 3; zkr_close_request)")
+  case $error in
+  0) echo 'Created /check-NOTES' ;;
+  -102) echo 'The write has failed, because the ACL of / does not permit it. Use muster recover with a login.' && return 1 ;;
+  *) echo "The write has failed. Error: ${error:-no answer}" && return 1 ;;
+  esac
 }
 
 # Prints the reports of the last six hours that this leader has logged in its current epoch.
@@ -168,7 +164,8 @@ zkr_compare_counts() {
 
 # Tests the leader as a client, and asks each other server now. The output of the test goes to descriptor 3.
 zkr_compare_trees() {
-  if zkr_use_as_client "$address" "$port" >&3; then result='yes The leader accepts'; else result='no The leader fails'; fi
+  result='yes The leader accepts a read and a write.'
+  zkr_use_as_client "$address" "$port" >&3 || result='unknown The leader has not accepted both a read and a write.'
   zkr_ask_peers | while read -r peer _ host peer_port peer_mode; do
     if [ "$peer_mode" = 'no answer' ]; then
       echo "unknown Server $peer: UNKNOWN. It does not answer, so it may be down. If it has another client port, set PEERS."
@@ -189,5 +186,5 @@ zkr_compare_trees() {
   if [ "$(zkr_srvr "$address" "$port" | zkr_mode_of_answer)" != "$mode" ]; then
     echo 'unknown This server is no longer the leader. Repeat step 4.'
   fi
-  echo "$result a read and a write."
+  echo "$result"
 }

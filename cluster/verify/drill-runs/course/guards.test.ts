@@ -154,70 +154,61 @@ describe('the configuration', options, () => {
 });
 
 describe('zk_check', options, () => {
-  /** Runs step 1, and step 4 on the followers. The change comes just before the leader's verdict. */
-  async function verdictAfter(change: Change, earlier: Change = () => undefined) {
+  /** Runs step 1, and step 4 on the followers. */
+  async function beforeVerdict(earlier: Change = () => undefined): Promise<Servers> {
     const servers = await startStandIns();
     await earlier(servers);
     await Promise.all(servers.map((server) => server.run('zk_last')));
     for (const server of servers.slice(0, 2)) await server.run('zk_check');
-    await change(servers);
-    return servers[2].run('zk_check');
+    return servers;
   }
 
-  it('says what it has compared', async () => {
-    expect(await verdictAfter(([first]) => (first.digestMismatches = 0))).toEqual({
-      code: 0,
-      output: expect.stringMatching(/^Verified: .*same number of znodes.*no digest mismatch: 1\./ms),
+  it('judges each follower as it is at the verdict, and says what it has compared', async () => {
+    const [first, , leader] = await beforeVerdict();
+    const healthy = {
+      mode: 'follower',
+      znodes: 5,
+      hasOtherTree: false,
+      digestMismatches: 0,
+      runningId: 1,
+    } as const;
+    const cases: readonly [Partial<StandIn>, RegExp][] = [
+      [{}, /^Verified: .*same number of znodes.*no digest mismatch: 1\./ms],
+      [{ mode: 'not serving' }, /Server 1: NOT SERVING.*^NOT VERIFIED/ms],
+      [{ znodes: 4 }, /it has 4 znodes, and the leader has 5.*^NOT VERIFIED/ms],
+      [{ hasOtherTree: true }, /digest is not the leader's.*^NOT VERIFIED/ms],
+      [{ runningId: 2 }, /not shown to be server 1.*^UNKNOWN/ms],
+    ];
+    for (const [index, [state, verdict]] of cases.entries()) {
+      Object.assign(first, healthy, state);
+      const { code, output } = await leader.run('zk_check');
+      expect(output).toMatch(verdict);
+      expect([code, output.includes('Verified')]).toEqual(index === 0 ? [0, true] : [1, false]);
+    }
+    await first.crash();
+    expect(await leader.run('zk_check')).toEqual({
+      code: 1,
+      output: expect.stringMatching(/Server 1: UNKNOWN. It does not answer.*^UNKNOWN/ms),
     });
   });
 
-  it.each<[string, Change, RegExp]>([
-    ['has exited', ([first]) => first.crash(), /Server 1: UNKNOWN. It does not answer.*^UNKNOWN/ms],
-    [
-      'has left the quorum',
-      ([first]) => (first.mode = 'not serving'),
-      /Server 1: NOT SERVING.*^NOT VERIFIED/ms,
-    ],
-    [
-      'lacks znodes',
-      ([first]) => (first.znodes = 4),
-      /it has 4 znodes, and the leader has 5.*^NOT VERIFIED/ms,
-    ],
-    [
-      'has other values',
-      ([it]) => Object.assign(it, { hasOtherTree: true, digestMismatches: 0 }),
-      /digest.*^NOT VERIFIED/ms,
-    ],
-    ['has the id of another', ([first]) => (first.runningId = 2), /not shown to be server 1.*^UNKNOWN/ms],
-  ])('does not verify an ensemble in which a follower %s since its own check', async (_, change, verdict) => {
-    const { code, output } = await verdictAfter(change);
-    expect({ code, output }).toEqual({ code: 1, output: expect.stringMatching(verdict) });
-    expect(output).not.toContain('Verified');
-  });
-
   it('does not compare trees at different zxids', { tags: ['slow'] }, async () => {
-    const { output } = await verdictAfter(([first]) => (first.history.isBusy = true));
-    expect(output).toMatch(/never seen at the leader's zxid.*^UNKNOWN/ms);
+    const [, , leader] = await beforeVerdict();
+    leader.history.isBusy = true;
+    expect((await leader.run('zk_check')).output).toMatch(/never seen at the leader's zxid.*^UNKNOWN/ms);
   });
 
-  it('names a write that all servers have lost', async () => {
-    const restore: Change = async (servers) => {
-      await servers[0].run('zk_last');
+  it('names a write that all servers have lost, and a gap that is no longer visible', async () => {
+    const [, , leader] = await beforeVerdict(async (servers) => {
+      const [first, second] = servers;
+      await first.run('zk_last');
+      second.writeLog([7]);
+      await second.run('zk_last');
+      rmSync(join(second.folder, 'data/version-2/log.100000007'));
       for (const server of servers) server.writeLog([1, 2]);
-    };
-    const { output } = await verdictAfter(() => undefined, restore);
-    expect(output).toMatch(/Server 1: NOT IN SERVICE.*^NOT VERIFIED/ms);
-  });
-
-  it('remembers a gap that a later snapshot hides', async () => {
-    const { output } = await verdictAfter(
-      () => undefined,
-      async ([first]) => {
-        first.writeLog([7]);
-        await first.run('zk_last');
-        rmSync(join(first.folder, 'data/version-2/log.100000007'));
-      },
+    });
+    expect((await leader.run('zk_check')).output).toMatch(
+      /Server 1: NOT IN SERVICE.*Server 2: UNKNOWN. Its logs had a gap.*^NOT VERIFIED/ms,
     );
-    expect(output).toContain('Server 1: UNKNOWN. Its logs had a gap');
   });
 });

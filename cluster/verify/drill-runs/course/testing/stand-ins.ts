@@ -4,7 +4,7 @@
  */
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
@@ -13,26 +13,15 @@ import { freePorts } from '#control/supervisor/testing/free-ports.ts';
 import { temporaryFolder } from '#control/supervisor/testing/temporary-folder.ts';
 
 const firstZxid = 0x100000000;
-const record = (zxid: number, text: string) =>
-  `1/4/27, 2:34:31 PM UTC session 0x7 cxid 0x1 zxid 0x${zxid.toString(16)} ${text}\n`;
+const record = (zxid: number, text: string, session = 7) =>
+  `1/4/27, 2:34:31 PM UTC session 0x${session} cxid 0x1 zxid 0x${zxid.toString(16)} ${text}\n`;
 
 /** `ps` shows only this ensemble. A log is a text file with the lines that ZooKeeper's tool would print. */
 const programs = (root: string) => `
 ps() { if [ "$1" = -A ]; then command ps "$@" | grep -F ${root}; true; else command ps "$@"; fi; }
 zkr_usual_files() { echo ${root}/package/zoo.cfg; }
 zkr_note_parents() { echo "$copies"; }
-java() {
-  for word; do path=$last last=$word; done
-  case $* in
-  *TxnLogToolkit*) cat "$last"; echo "EOF reached after $(grep -c ' zxid ' "$last") txns." ;;
-  *' ls '*) echo '[config, quota]' ;;
-  *' create '*)
-    for log in ${root}/*/data/version-2/log.100000001; do
-      printf "1/4/27, 2:34:31 PM UTC session 0x8 cxid 0x1 zxid 0x1%08x create '%s,,\\n" $(($(wc -l <"$log") + 1)) "$path" >>"$log"
-    done
-    echo "Created $path" ;;
-  esac
-}`;
+java() { for log; do :; done; cat "$log"; echo "EOF reached after $(grep -c ' zxid ' "$log") txns."; }`;
 
 const int32 = (value: number) => Buffer.from(new Int32Array([value]).buffer).reverse();
 
@@ -121,12 +110,20 @@ export class StandIn {
       socket.end(
         this.digestMismatches === undefined ? '' : `zk_digest_mismatches_count\t${this.digestMismatches}\n`,
       );
-    else socket.end(this.#grantSession(word.includes('/zk-stop')));
+    else socket.end(this.#grantSession(word));
   }
 
   /** Returns the answers to a ConnectRequest and to the request that follows it. */
-  #grantSession(isStop: boolean): Buffer {
+  #grantSession(requests: string): Buffer {
     const { history } = this;
+    const isStop = requests.includes('/zk-stop');
+    const [report] = /\/check-.*@/.exec(requests) ?? [];
+    if (report !== undefined)
+      for (const id of ['1', '2', '3']) {
+        const log = join(this.#root, id, 'data/version-2/log.100000001');
+        const zxid = firstZxid + readFileSync(log, 'utf8').split('\n').length;
+        appendFileSync(log, record(zxid, `create '${report},,`, 8));
+      }
     const connected = Buffer.alloc(41);
     connected[12] = this.runningId;
     history.zxid += 1;
