@@ -1,10 +1,5 @@
 # ---- Reading the data files -----------------------------------------------------------------------------------------
 
-# zkr_java [OPTION...] CLASS [ARGUMENT...]. The options fix the format of the times in the output.
-zkr_java() {
-  java -XX:TieredStopAtLevel=1 -Duser.language=en -Duser.country=US -Duser.timezone=UTC -cp "$jars" "$@" </dev/null 2>&1
-}
-
 # zkr_awk PROGRAM [OPTION...]: runs awk with the functions for zxids and times.
 # shellcheck disable=SC2016 # The text is a program of awk.
 zkr_awk() {
@@ -73,45 +68,47 @@ zkr_has_data() { [ -n "$(zkr_snapshots)$(zkr_logs_from 0x0)" ]; }
 
 # zkr_run_tool CLASS FILE: prints the transactions of a log. If the tool fails, "UNREADABLE REASON" or "NO_TOOL" follows.
 #
-# The tool prints values unescaped, so a value can imitate any line. Java therefore ends each line of its own with a
-# random word, and whatever lies between the start of a value and that word is passed over. The word can be missing
-# after a "multi", so the tool's own count must confirm the result.
+# The tool prints values unescaped, so a value can imitate any line. It therefore runs in a random time zone, which
+# marks its own lines, and its count of the transactions must confirm them. The times are converted back to UTC.
 #
 # No record is larger than its file. With that limit, the result does not depend on the jute.maxbuffer of the server.
 # shellcheck disable=SC2016 # The text is a program of awk.
 zkr_run_tool() {
-  word=end-$(od -An -N 12 -tx1 /dev/urandom | tr -d ' \t\n')
-  size=$(($(wc -c 2>/dev/null <"$2") + 0))
+  random=$(($(od -An -N 2 -tu2 /dev/urandom))) size=$(($(wc -c 2>/dev/null <"$2") + 0))
+  hours=$((random % 18)) minutes=$((random / 18 % 59 + 1))
+  zone=$(printf 'GMT+%02d:%02d' "$hours" "$minutes")
   {
-    zkr_java "-Dline.separator=
-$word
-" "-Djute.maxbuffer=$((size < 1 << 30 ? size : 1 << 30))" -Dzookeeper.jute.maxbuffer.extrasize=1024 \
-      "org.apache.zookeeper.server.$1" "$2"
-    printf '\n%s %s\n' "$word" $?
+    java -XX:TieredStopAtLevel=1 -Duser.language=en -Duser.country=US "-Duser.timezone=$zone" \
+      "-Djute.maxbuffer=$((size < 1 << 30 ? size : 1 << 30))" -Dzookeeper.jute.maxbuffer.extrasize=1024 \
+      -cp "$jars" "org.apache.zookeeper.server.$1" "$2" </dev/null 2>&1
+    printf '\n%s\n' $?
   } | LC_ALL=C tr -c '\n -~' '?' | zkr_awk '
-    $1 == word { within = ""; status = $2; next }
-    within == "value" { next }
-    /^[^x]* UTC session 0x[0-9a-f]+ cxid 0x[0-9a-f]+ zxid 0x[0-9a-f]+ / {
-      at = index($0, " session 0x"); split(substr($0, at, 120), field, " ")
-      if (within == "multi" && (key(field[6]) <= key(last) || !follows(field[6], last, 0))) next
-      last = field[6]; reason = ""
-      within = field[7] == "multi" && field[8] !~ /^v\{/ ? "multi" : field[8] ~ /^\// ? "value" : ""
+    function utc(time, days, year, month, hour) {
+      days = int(time / 86400) + 719483; year = int((4 * days + 3) / 1461); days -= 365 * year + int(year / 4)
+      month = int((5 * days + 2) / 153); hour = int(time % 86400 / 3600)
+      return sprintf("%d/%d/%02d, %d:%02d:%02d %s UTC", (month + 2) % 12 + 1, days - int((153 * month + 2) / 5) + 1, \
+        (year + (month > 9 ? 1 : 0)) % 100, (hour + 11) % 12 + 1, int(time % 3600 / 60), time % 60, (hour < 12 ? "AM" : "PM"))
+    }
+    { status = $0; at = index($0, " " zone " session 0x") }
+    at && at < 50 {
+      split(substr($0, at, 120), field, " "); reason = ""
       # The tool prints a corrupt record twice, first with "CRC ERROR".
       if (isRepeated) { isRepeated = 0; next }
       isRepeated = $1 == "CRC"; count++
-      rest = substr($0, index($0, " zxid 0x") + length(last) + 6)
+      if (substr($0, 1, at) != zoned) { zoned = substr($0, 1, at); time = utc(seconds("- " zoned) - offset) }
+      rest = substr($0, index($0, " zxid 0x") + length(field[7]) + 6)
       if (width && length(rest) > width) rest = substr(rest, 1, width) "..."
-      print last "/" field[2] "/" field[4], substr($0, 1, at - 1) rest
+      print field[7] "/" field[3] "/" field[5], (isRepeated ? "CRC ERROR - " : "") time rest
       next
     }
     /^EOF reached after [0-9]+ txns/ { counted = $4 }
-    reason == "" && /Exception|Error|partial|Invalid|not found|No such/ { reason = substr($0, 1, 160) }
+    /^(Exception in thread|Error|Last transaction was partial|Invalid magic)/ { reason = substr($0, 1, 160) }
     END {
       if (status == 0 && counted != "" && counted == count + 0) exit
-      if (!count && (status == 126 || status == 127 || reason ~ /main class|NoClassDefFound|ClassVersion/)) print "NO_TOOL"
-      else if (status != 0) print "UNREADABLE", (within == "" && reason != "" ? reason : "exit code " status)
+      if (!count && (status == 126 || status == 127 || reason ~ /main class|NoClassDefFound|Linkage/)) print "NO_TOOL"
+      else if (status != 0) print "UNREADABLE", (reason != "" ? reason : "exit code " status)
       exit 1
-    }' -v word="$word" -v width="${zkr_width:-4000}"
+    }' -v zone="$zone" -v offset=$((hours * 3600 + minutes * 60)) -v width="${zkr_width:-4000}"
 }
 
 # Reads lines of zkr_logs_from, and prints each transaction as "ZXID/SESSION/CXID TIME OPERATION".

@@ -128,7 +128,7 @@ zkr_compare_with_notes() {
         else if (notes[server]) print "yes Server " server ": its last transaction is in service."
         else if (server in host) print "unknown Server " server ": UNKNOWN. Steps 1 and 2 have left no note there."
         else print "unknown Server " server ": UNKNOWN. Run zk_check there, and then here again."
-        if (logs[server] == "gap") print "unknown Server " server ": UNKNOWN. Its logs had a gap, and it was not cleared since."
+        if (logs[server] == "gap") print "unknown Server " server ": UNKNOWN. Its logs had a gap or may have had one, and it was not cleared since."
       }
     }'
 }

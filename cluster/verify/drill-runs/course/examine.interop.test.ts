@@ -82,6 +82,21 @@ describe.skipIf(isZooKeeperMissing)('the routine', { tags: ['posix'], timeout: 1
     expect(ids).toEqual([expect.stringMatching(/^0x100000001\/0x7\/\w+@1\/3\/1000000000$/)]);
   });
 
+  it('converts the times of the tool back to UTC', async () => {
+    const times = [
+      '2024-02-28T23:59:59Z',
+      '2024-02-29T12:00:00Z',
+      '2026-12-31T23:30:00Z',
+      '2027-03-01T00:00:01Z',
+    ];
+    const write = dataSet('/a', { data: '', version: 1 });
+    const records = times.map((time, at) =>
+      txn(0x100000001 + at, opcodes.setData, write, { timeMs: Date.parse(time) }),
+    );
+    const listed = await serverWith({ 'log.100000001': txnLog(...records) }).type('writes', { EPOCH: '1' });
+    expect(listed.match(/(?<= )\d+\/.* UTC/g)?.map(Date.parse)).toEqual(times.map(Date.parse));
+  });
+
   it('reads only the logs that a start would load', async () => {
     const logs = zxids(1, 30).map((zxid) => logOf([zxid]));
     const { lastZxid, last } = await readDisk(

@@ -21,7 +21,10 @@ const programs = (root: string) => `
 ps() { if [ "$1" = -A ]; then command ps "$@" | grep -F ${root}; true; else command ps "$@"; fi; }
 zkr_usual_files() { echo ${root}/package/zoo.cfg; }
 zkr_note_parents() { echo "$copies"; }
-java() { for log; do :; done; cat "$log"; echo "EOF reached after $(grep -c ' zxid ' "$log") txns."; }`;
+java() {
+  for word; do case $word in -Duser.timezone=*) zone=\${word#*=} ;; esac; done
+  sed "s/ UTC / $zone /" "$word"; echo "EOF reached after $(grep -c ' zxid ' "$word") txns."
+}`;
 
 const int32 = (value: number) => Buffer.from(new Int32Array([value]).buffer).reverse();
 
