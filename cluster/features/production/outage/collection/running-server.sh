@@ -111,7 +111,7 @@ running_state() {
   find_server_ids
   echo "startedAt=$started"
   echo "libraryVersion=$(printf '%s\n' "$descriptors" | release_in_names | head -n 1)"
-  echo "closedSnapshots=$(for file in $snapshots; do case $descriptors in *"/$file"*) ;; *) printf '%s ' "$file" ;; esac done)"
+  echo "closedSnapshots=$(for file in $snapshots; do case $descriptors in (*"/$file"*) ;; (*) printf '%s ' "$file" ;; esac done)"
   echo "ownPorts=$(listening_ports own_sockets)"
   echo "ownSockets=$(listening_sockets own_sockets)"
   echo "memoryKiB=$(memory_kib MemTotal limit)"

@@ -76,7 +76,7 @@ installed_release() {
   script=${start_script:-$(command -v zkServer.sh)} && root=${script%/bin/*} || return 0
   listed=$(sed -n 's/^\(export \)\{0,1\}CLASSPATH=//p' "$root/bin/zkEnv.sh" "${config%/*}/environment" "${config%/*}/java.env" | tr ":\"'" '\n\n\n' | grep '^/')
   releases=$(for jar in "$root"/*.jar "$root"/lib*/*.jar $listed; do
-    case $jar in */zookeeper.jar | */zookeeper-[0-9]*.jar) ;; *) continue ;; esac
+    case $jar in (*/zookeeper.jar | */zookeeper-[0-9]*.jar) ;; (*) continue ;; esac
     # A package has a second name for its jar, with the release in it.
     for other in "${jar%/*}"/zookeeper-[0-9]*.jar; do [ ! "$other" -ef "$jar" ] || echo "$other"; done
   done | release_in_names | sort -u)

@@ -51,7 +51,7 @@ require_space() {
 
 # inherit_owner PATH FOLDER... gives what root has written to the owner of the first folder that exists.
 inherit_owner() {
-  [ "$(id -u)" != 0 ] || chown -R "$(shift && stat -Lc %u:%g "$@" 2>/dev/null | head -n 1)" "$1" || exit
+  [ "$(id -u)" != 0 ] || chown -R "$(shift && { stat -Lc %u:%g "$@" || stat -Lf %u:%g "$@"; } 2>/dev/null | grep '^[0-9]' | head -n 1)" "$1" || exit
 }
 
 # each_older PREFIX ZXID COMMAND runs the command on each file PREFIX.N whose N is lower, until it fails.
