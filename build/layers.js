@@ -456,6 +456,7 @@ export const testPackages = [
   'electron-builder',
   '@electron/fuses',
   'vite',
+  'unbash',
   'modern-tar',
   'string-width',
   'ws',
