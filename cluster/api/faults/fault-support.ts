@@ -31,6 +31,7 @@ const unavailable = byImplementation<Unavailable>({
         choices: ['currentEpoch', 'acceptedEpoch'],
         reason: messages.raftHasNoEpochFiles,
       },
+      { kind: 'flipBits', name: 'part', choices: ['recordLength'], reason: messages.raftHasOwnLogFormat },
       { kind: 'deleteFiles', name: 'what', choices: ['database'], reason: messages.raftHasNoMyid },
       {
         kind: 'misconfigure',

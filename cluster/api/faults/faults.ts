@@ -140,12 +140,21 @@ export const fault = z.discriminatedUnion('kind', [
   }),
   /**
    * Flips bits in a file while the member is stopped. `currentEpoch` lowers that file below the epoch of the
-   * last zxid, and `acceptedEpoch` lowers that file below `currentEpoch`.
+   * last zxid, and `acceptedEpoch` lowers that file below `currentEpoch`. `recordLength` makes the length of one record
+   * in a transaction log negative.
    */
   z.object({
     kind: z.literal('flipBits'),
     part: z
-      .enum(['log', 'newestSnapshot', 'hardState', 'anywhere', 'currentEpoch', 'acceptedEpoch'])
+      .enum([
+        'log',
+        'newestSnapshot',
+        'hardState',
+        'anywhere',
+        'currentEpoch',
+        'acceptedEpoch',
+        'recordLength',
+      ])
       .default('log'),
     bytes: z.number().int().min(1).max(1_000).default(1),
     leave,

@@ -12,6 +12,7 @@ export const zookeeperFaultsMessages = defineMessages('zookeeperFaults', {
   hasEpochFiles: 'ZooKeeper stores epochs instead of a term and vote; use currentEpoch or acceptedEpoch.',
   tcpKeepsOrder: 'TCP discards duplicates and restores the order before ZooKeeper reads the data.',
   raftHasNoEpochFiles: 'Embedded members have no epoch files; use hardState.',
+  raftHasOwnLogFormat: 'Embedded members have another log format; use log.',
   raftHasNoMyid: 'Embedded members have no separate myid file; use directory.',
   raftHasNoZooCfg: 'Embedded members have no zoo.cfg, java.env or myid file.',
   raftHasWriteErrors: 'Use writeErrors to make the disk of an embedded member fail.',

@@ -12,6 +12,7 @@ export const zookeeperFaults: Translation<typeof zookeeperFaultsMessages> = {
   hasEpochFiles: 'ZooKeeper 保存的是 epoch，而不是任期与投票；请使用 currentEpoch 或 acceptedEpoch。',
   tcpKeepsOrder: 'TCP 会在 ZooKeeper 读取数据之前丢弃重复数据并恢复顺序。',
   raftHasNoEpochFiles: '内置成员没有 epoch 文件；请使用 hardState。',
+  raftHasOwnLogFormat: '内置成员使用另一种日志格式；请使用 log。',
   raftHasNoMyid: '内置成员没有单独的 myid 文件；请使用 directory。',
   raftHasNoZooCfg: '内置成员没有 zoo.cfg、java.env 或 myid 文件。',
   raftHasWriteErrors: '要让内置成员的磁盘写入失败，请使用 writeErrors。',

@@ -131,6 +131,7 @@ export const en = {
   'faults.choice.deleteTree': 'subtree deletion',
   'faults.choice.holdConnections': 'idle connections',
   'faults.choice.currentEpoch': 'the currentEpoch file',
+  'faults.choice.recordLength': 'a record length in the log',
   'faults.choice.acceptedEpoch': 'the acceptedEpoch file',
   'faults.choice.database': 'version-2, but not myid',
   'faults.choice.serverList': 'server list',
@@ -210,6 +211,8 @@ export const en = {
   'faults.effect.skewClock': 'Shifts the clock of {members} by {offset} and runs it at {rate}× speed.',
   'faults.effect.misconfigure': 'Restarts {members} with the wrong {what}.',
   'faults.effect.setProperty': 'Restarts {members} with {name}={value} in {file}.',
+  'faults.effect.recordLength':
+    'Corrupts the length of a record in the log of {members}, so that ZooKeeper cannot read the later records.',
   'faults.effect.lowerEpoch': 'Lowers the epoch in the {file} file of {members}, so that it cannot start.',
   'faults.effect.holdConnections': {
     one: 'Keeps {count} idle connection to {members} open.',

@@ -134,6 +134,7 @@ export const zh = {
   'faults.choice.deleteTree': '删除子树',
   'faults.choice.holdConnections': '空闲连接',
   'faults.choice.currentEpoch': 'currentEpoch 文件',
+  'faults.choice.recordLength': '日志中的记录长度',
   'faults.choice.acceptedEpoch': 'acceptedEpoch 文件',
   'faults.choice.database': 'version-2（保留 myid）',
   'faults.choice.serverList': '服务器列表',
@@ -206,6 +207,7 @@ export const zh = {
   'faults.effect.skewClock': '{members}的时钟跳变 {offset}，之后以 {rate} 倍速度走时。',
   'faults.effect.misconfigure': '以错误的配置重启{members}：{what}。',
   'faults.effect.setProperty': '在 {file} 中设置 {name}={value} 并重启{members}。',
+  'faults.effect.recordLength': '损坏{members}日志中一条记录的长度，使 ZooKeeper 无法读取其后的记录。',
   'faults.effect.lowerEpoch': '调低{members}的 {file} 文件中的 epoch，使其无法启动。',
   'faults.effect.holdConnections': {
     one: '与{members}保持 {count} 个空闲连接。',

@@ -59,6 +59,7 @@ export function describeFaultEffect(
     case released.fault.tornWrite:
       return t(fault.how === 'logHeader' ? 'faults.effect.logHeader' : 'faults.effect.tearTail', { members });
     case 'flipBits':
+      if (fault.part === 'recordLength') return t('faults.effect.recordLength', { members });
       return fault.part.endsWith('Epoch')
         ? t('faults.effect.lowerEpoch', { members, file: fault.part })
         : t('faults.effect.flipBits', { members, count: fault.bytes, place: choice(fault.part) });

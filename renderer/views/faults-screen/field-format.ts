@@ -78,6 +78,7 @@ export const choiceLabels: Readonly<Record<string, LabelKey>> = {
   holdConnections: 'faults.choice.holdConnections',
   currentEpoch: 'faults.choice.currentEpoch',
   acceptedEpoch: 'faults.choice.acceptedEpoch',
+  recordLength: 'faults.choice.recordLength',
   database: 'faults.choice.database',
   serverList: 'faults.choice.serverList',
   property: 'faults.choice.property',

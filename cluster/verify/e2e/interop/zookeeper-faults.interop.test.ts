@@ -162,6 +162,7 @@ describe.skipIf(isZooKeeperMissing)('faults on ZooKeeper', () => {
 
   it.each([
     [{ kind: 'flipBits', part: 'log' }, 'CRC check failed'],
+    [{ kind: 'flipBits', part: 'recordLength' }, 'Unreasonable length = -'],
     [{ kind: 'flipBits', part: 'currentEpoch' }, 'is older than the last zxid'],
     [{ kind: 'flipBits', part: 'acceptedEpoch' }, 'is less than the current epoch'],
     [{ kind: 'deleteFiles', what: 'snapshots' }, 'No snapshot found, but there are log entries'],

@@ -36,6 +36,7 @@ interface Transaction extends Range {
 
 /** The checksum and length that precede each transaction. */
 const recordHeaderBytes = 12;
+const lengthFieldBytes = 4;
 /** The lowest bytes of a transaction's time, which precede its opcode. */
 const lowTimeBytes = { begin: txnHeaderBytes - 7, end: txnHeaderBytes - 4 };
 
@@ -118,6 +119,7 @@ function addLogWithoutHeader(data: string, version: string): Planned {
 
 function flipBits(data: string, { part, bytes }: FaultOf<'flipBits'>, random: SeededRandom): Planned {
   if (part === 'currentEpoch' || part === 'acceptedEpoch') return lowerEpoch(data, part);
+  if (part === 'recordLength') return negateRecordLength(data, random);
   const isLog = part === 'log' || (part === 'anywhere' && random.chance(0.5));
   const ranges = isLog ? logRanges(data, { keepsStructure: part === 'log' }) : newestSnapshot(data);
   if (!ranges.ok) return ranges;
@@ -134,7 +136,7 @@ function flipBits(data: string, { part, bytes }: FaultOf<'flipBits'>, random: Se
 
 /**
  * ZooKeeper's own tools stop at a record whose opcode or lengths are wrong. With `keepsStructure`, they can still read
- * the whole log, which the drills need: only values are damaged, or else the time of a transaction.
+ * the whole log: only values are damaged, or else the time of a transaction.
  */
 function logRanges(
   data: string,
@@ -154,6 +156,19 @@ function logRanges(
       end: it.begin + lowTimeBytes.end,
     })),
   );
+}
+
+/**
+ * Every release rejects a negative length, whatever its `jute.maxbuffer` is. A length that reaches beyond the file
+ * would count as the end of the log. If possible, the record is neither the first nor the last.
+ */
+function negateRecordLength(data: string, random: SeededRandom): Planned {
+  const all = newestTransactions(data);
+  if (!all.ok) return all;
+  const { file, content, begin } = random.pick(all.value.length > 2 ? all.value.slice(1, -1) : all.value);
+  const offset = begin - lengthFieldBytes;
+  const before = content.readUInt8(offset);
+  return ok([{ kind: 'change', file, offset, before, after: before ^ 0x80 }]);
 }
 
 function newestSnapshot(data: string): Result<readonly Range[], DisplayText> {

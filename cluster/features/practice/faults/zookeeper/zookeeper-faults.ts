@@ -33,7 +33,7 @@ export const zooKeeperFaults: EngineFaults = {
 };
 
 function changesLogs(fault: FileFault): boolean {
-  if (fault.kind === 'flipBits') return fault.part === 'log' || fault.part === 'anywhere';
+  if (fault.kind === 'flipBits') return ['log', 'anywhere', 'recordLength'].includes(fault.part);
   return fault.kind === released.fault.tornWrite || fault.what !== 'snapshots';
 }
 
