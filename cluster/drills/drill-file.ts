@@ -402,6 +402,10 @@ const variation = z.strictObject({
         roles: shape.roles.unwrap().optional().describe(replaces),
         symptoms: shape.symptoms.unwrap().optional().describe(replaces),
         expectedLoss: shape.expectedLoss.unwrap().optional().describe(replaces),
+        walkthrough: shape.walkthrough
+          .unwrap()
+          .optional()
+          .describe(`${replaces} Guided runs also use a variant that has it.`),
       }),
     )
     .default([])

@@ -55,15 +55,18 @@ export function withTypableSteps(drill: Drill, platform: string): Drill {
     ];
     return [bilingual(drillMessages.hintWithoutShell), ...steps];
   };
+  const stepsOf = (steps: Drill['walkthrough']) =>
+    steps.every(({ run = '' }) => isTypable(run)) ? steps : [];
   const { walkthrough, variation } = drill;
   return {
     ...drill,
     hints: hintsOf(drill),
-    walkthrough: walkthrough.every(({ run = '' }) => isTypable(run)) ? walkthrough : [],
+    walkthrough: stepsOf(walkthrough),
     variation: variation && {
       ...variation,
       variants: variation.variants.map((variant) => ({
         ...variant,
+        ...(variant.walkthrough && { walkthrough: stepsOf(variant.walkthrough) }),
         hints: hintsOf({ hints: variant.hints ?? drill.hints, accepted: variant.accepted ?? drill.accepted }),
       })),
     },

@@ -3,6 +3,7 @@ import { stringify } from 'yaml';
 import { planRun, type RunRequest } from './run/plan.ts';
 import { minimalDrillFile } from './testing/sample.ts';
 import { readDrill } from './validation/read-drill.ts';
+import { nextGuidedSeed } from './variation.ts';
 
 const file = {
   ...minimalDrillFile,
@@ -96,4 +97,14 @@ it.each([
   const { roles, ...rest } = file;
   const result = readDrill(stringify({ ...rest, roles, variation }), 'test.yaml');
   expect(result.ok ? [] : result.error.map((problem) => problem.path)).toContain(path);
+});
+
+it('shows each variant with a walk-through after a pass, and repeats it with its seed', () => {
+  const variants = [{ hints: ['unguided'] }, { hints: ['guided'], walkthrough: [] }];
+  const changes = { hints: ['own'], variation: { ...file.variation, variants } };
+  const drill = read(changes);
+  if (!drill.ok) throw new Error(String(drill.error[0]?.reason));
+  const hintsAfter = (passCount: number) =>
+    plansOf({ seed: nextGuidedSeed(drill.value, passCount, '7') }, changes)[0]?.request.drill.hints;
+  expect([0, 1, 2].map(hintsAfter)).toEqual([['own'], ['guided'], ['own']]);
 });

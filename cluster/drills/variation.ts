@@ -13,12 +13,30 @@ type Choose = <Option>(name: string, options: readonly Option[]) => Option;
 /** Every varied run has at least this many clients, so that their number does not identify a drill. */
 const clientCounts = [6, 7, 8, 9, 10];
 
-/** The incident of a guided run and of the briefing: the drill's own cause and size, and the first values. */
+/** The incident with the drill's own cause and size, and the first values. */
 export function standardIncident(drill: Drill): Drill {
   const values = Object.entries(drill.variation?.values ?? {}).map(
     ([name, [first = '']]) => [name, first] as const,
   );
   return withValues(drill, new Map(values));
+}
+
+/** The drill, and then each variant that has its own walk-through. */
+export function guidedVersionsOf(drill: Drill): readonly Drill[] {
+  const guided = (drill.variation?.variants ?? []).filter(({ walkthrough }) => walkthrough !== undefined);
+  return [drill, ...guided.flatMap((variant) => applyVariant(drill, variant) ?? [])];
+}
+
+/** A seed that ends in `:2` selects the second guided version, so the seed of a run repeats its incident. */
+export function guidedIncident(drill: Drill, seed: string): Drill {
+  const position = Number(/:(\d+)$/.exec(seed)?.[1] ?? 1);
+  return standardIncident(guidedVersionsOf(drill)[position - 1] ?? drill);
+}
+
+/** Extends a random seed, so that each safe pass is followed by the next guided version. */
+export function nextGuidedSeed(drill: Drill, passCount: number, seed = ''): string {
+  const index = passCount % guidedVersionsOf(drill).length;
+  return index === 0 ? seed : `${seed}:${index + 1}`;
 }
 
 /** The incident of an unassisted or surprise run. `drill` must have only one engine. */

@@ -115,6 +115,11 @@ export function headlineOf(run: Pick<PastRun, 'result' | 'isUnsafe'> & SafetyFin
   return run.result === 'passed' && (run.isUnsafe ?? isUnsafeReport(run)) ? 'recoveredUnsafely' : run.result;
 }
 
+export function countSafePasses(runs: readonly PastRun[], drill: string): number {
+  return runs.filter((run) => run.drill === drill && isPracticeRun(run) && headlineOf(run) === 'passed')
+    .length;
+}
+
 type SafetyFindings = Pick<DrillReport, 'skippedPrecautions' | 'endState'>;
 
 export function isUnsafeReport({ skippedPrecautions = [], endState }: SafetyFindings): boolean {

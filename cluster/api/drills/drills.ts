@@ -138,6 +138,8 @@ export const drillSummary = practiceStats.extend({
   /** The real incidents that the drill is based on. */
   grounding: z.array(localText),
   members: z.number(),
+  /** The number of incidents that guided runs show in turn; absent if there is one. */
+  guidedIncidents: z.number().optional(),
   /** The kind of failure, by which the history groups the results. */
   skill: z.enum(skills).optional(),
   unassisted: practiceStats,

@@ -22,10 +22,14 @@ briefing:
     will not come back.
 
     Find the reason in the server's log and restore all three servers without an outage.
+
+    The drill has two incidents. After you have passed one, the next guided run shows the other.
   zh: |
     三台 Apache ZooKeeper 服务器保存着作业调度器的状态。其中一台主机将重启，其上的服务器无法恢复。
 
     请从服务器日志中找出原因，在不中断服务的前提下恢复全部三台服务器。
+
+    本演练有两个故障。通过其中一个后，下一次引导模式的演练会出现另一个。
 
 workload: { profile: mixed, clients: 4, operationsPerSecond: 40 }
 roles: { victim: follower, leader: leader }
@@ -49,7 +53,8 @@ symptoms:
 presentsAs: [serverDown]
 
 evidence:
-  - log: { member: $victim, contains: Unable to load database on disk }
+  - &exit
+    log: { member: $victim, contains: Unable to load database on disk }
     text:
       en: Server $victim exits while it loads its database.
       zh: 服务器 $victim 在加载数据库时退出。
@@ -63,13 +68,15 @@ diagnosis:
     zh: 哪台服务器无法启动？原因是什么？
   answer: { members: [$victim], cause: corruptLog }
 walkthrough:
-  - text:
+  - &askVictim
+    text:
       en: Ask the server that is down for its state.
       zh: 查询已停止的服务器的状态。
     run: zk_ask
     on: $victim
     until: { shown: [No Mode, not running] }
-  - text:
+  - &askOthers
+    text:
       en: Ask the others too. One of them must be the leader.
       zh: 也查询其他服务器，其中必须有一台是领导者。
     run: zk_ask
@@ -82,8 +89,8 @@ walkthrough:
     on: $victim
     until: { shown: [CRC check failed] }
   - text:
-      en: Find its last transaction on disk.
-      zh: 查出它磁盘上的最后一个事务。
+      en: Find its last transaction on disk. The answer is no, because one record has a wrong checksum.
+      zh: 查出它磁盘上的最后一个事务。回答是 no，因为有一条记录的校验和有误。
     run: zk_last
     on: $victim
     until: { shown: [' corrupt', ' cxid 0x'] }
@@ -93,31 +100,35 @@ walkthrough:
     run: zk_find ID
     on: $leader
     until: { shown: ['Found: ', ' cxid 0x'] }
-  - text:
+  - &decide
+    text:
       en: Decide on the repair.
       zh: 决定如何修复。
     until: diagnosed
-  - text:
+  - &copy
+    text:
       en: Copy its data before you change anything.
       zh: 做任何更改之前，先复制它的数据。
     run: zk_copy
     on: $victim
     until: copied
-  - text:
+  - &clear
+    text:
       en: Move the corrupt database aside. `myid` stays in place.
       zh: 移走损坏的数据库。`myid` 保持不动。
     run: zk_stop && zk_clear
     on: $victim
     until: emptied
-  - text:
+  - &start
+    text:
       en: Start it. It receives a snapshot from the leader.
       zh: 启动它。它会从领导者获取快照。
     run: zk_start
     on: $victim
     until: { probe: memberHealthy, with: { member: $victim }, tolerance: true }
   - text:
-      en: Verify as a client that it accepts a write.
-      zh: 以客户端身份验证它能接受写入。
+      en: Verify as a client that it accepts a write. In a real outage, repeat this on every server, the leader last.
+      zh: 以客户端身份验证它能接受写入。在真实故障中，要在每台服务器上重复此步，领导者放在最后。
     run: zk_check
     on: $victim
     until: { shown: [Created /] }
@@ -139,7 +150,8 @@ decision:
       corrupt content, and a restart of the leader would lose the quorum.
     zh: 一个事务日志已损坏，而领导者拥有其中的事务。重新计算校验和会保留损坏的内容，重启领导者则会失去法定人数。
 hints:
-  - en: >-
+  - &examine
+    en: >-
       Run `zkServer.sh status` on each server. Read the last exception in `log/zookeeper.log` of the one that
       is down.
     zh: 在每台服务器上运行 `zkServer.sh status`，并查看已停止的那台的 `log/zookeeper.log` 中最后一个异常。
@@ -204,3 +216,98 @@ operators:
 variation:
   sizes: [3, 5]
   profiles: [mixed, cloud, iot]
+  variants:
+    - method:
+        - name:
+            en: A disk error corrupts the length of a record in the transaction log of server $victim, and its host reboots.
+            zh: 磁盘错误损坏了服务器 $victim 事务日志中一条记录的长度，随后主机重启。
+          after: 2s
+          fault: { kind: flipBits, part: recordLength }
+          target: $victim
+      evidence:
+        - *exit
+        - log: { member: $victim, contains: Unreasonable length }
+          text:
+            en: The exception of server $victim reports an impossible length of a record in a transaction log.
+            zh: 服务器 $victim 的异常信息表明事务日志中有一条记录的长度不合理。
+      walkthrough:
+        - *askVictim
+        - *askOthers
+        - text:
+            en: Read why the server exited.
+            zh: 查看该服务器退出的原因。
+          run: zk_log
+          on: $victim
+          until: { shown: [Unreasonable length] }
+        - text:
+            en: Look for its last transaction. The answer is unknown, and the ID ends in `/partial`.
+            zh: 查找它的最后一个事务。回答是 unknown，且 ID 以 `/partial` 结尾。
+          run: zk_last
+          on: $victim
+          until: { shown: ['Answer: unknown'] }
+        - text:
+            en: 'Ask the leader, which cannot confirm such an ID. Replace `ID` with the word after `Last:`.'
+            zh: 询问领导者，它无法确认这样的 ID。请把 `ID` 换成 `Last:` 后面的那个词。
+          run: zk_find ID
+          on: $leader
+          until: { shown: ['Answer: unknown'] }
+        - *copy
+        - text:
+            en: Copy the data of the leader too.
+            zh: 也复制领导者的数据。
+          run: zk_copy
+          on: $leader
+          until: { shown: ['Complete: '] }
+        - text:
+            en: Compare the copies with Muster, which reads past the damage. On real hosts, you would fetch them first.
+            zh: 用 Muster 比较副本，它能读取损坏处之后的内容。在真实主机上，需要先把副本取回。
+          run: muster recover --from ../*/zk-copy-*
+          on: $leader
+          until: { shown: [no write that the others lack, 'Newest: '] }
+        - *decide
+        - *clear
+        - *start
+        - text:
+            en: Verify as a client that it accepts a write. On the leader, this step would end in `UNKNOWN`, so keep the copy.
+            zh: 以客户端身份验证它能接受写入。在领导者上，这一步会以 `UNKNOWN` 结束，所以要保留副本。
+          run: zk_check
+          on: $victim
+          until: { shown: [Created /] }
+      decision:
+        question:
+          en: '`zk_find` has answered unknown. What does the comparison of the copies tell you to do?'
+          zh: '`zk_find` 的回答是 unknown。根据副本的比较结果，应该怎么做？'
+        choices:
+          - en: Stop the other servers, and start this one first, because the leader lacks its writes.
+            zh: 停止其他服务器并首先启动这一台，因为领导者缺少它的写入。
+          - en: Raise `jute.maxbuffer`, so that the server can read the record.
+            zh: 调大 `jute.maxbuffer`，让该服务器能读取这条记录。
+          - en: Keep the copy, and let the server synchronize from the leader.
+            zh: 保留副本，让该服务器从领导者同步。
+        answer: 3
+        outcome:
+          en: >-
+            Unknown does not mean that the leader lacks a write. Muster has read the whole log, and the leader
+            has all of it. The length is negative, so no value of `jute.maxbuffer` would accept it.
+          zh: unknown 并不表示领导者缺少写入。Muster 读完了整个日志，领导者拥有其中的全部内容。该长度是负数，所以 `jute.maxbuffer` 取任何值都无济于事。
+      hints:
+        - *examine
+        - en: >-
+            `Unreasonable length` with a negative number means that a transaction log is corrupt.
+            `zkTxnLogToolkit.sh` stops at the same record, so `zk_last` and `zk_find` answer unknown.
+          zh: '`Unreasonable length` 后面是负数，表示事务日志已损坏。`zkTxnLogToolkit.sh` 也会停在这条记录，所以 `zk_last` 和 `zk_find` 的回答是 unknown。'
+        - en: >-
+            Run `zk_copy` on server $victim and on the leader, and compare the files of both copies with
+            `muster recover --from`. If the leader lacks no write, run `zk_stop && zk_clear` and `zk_start` on server $victim.
+          zh: 在服务器 $victim 和领导者上运行 `zk_copy`，再用 `muster recover --from` 比较两个副本中的文件。如果领导者不缺少写入，就在服务器 $victim 上运行 `zk_stop && zk_clear` 和 `zk_start`。
+      zookeeper:
+        en: |
+          The checksum of a record does not cover its length, so `zkTxnLogToolkit.sh` can neither mark nor repair
+          this damage. An intact record causes the same message if it is larger than `jute.maxbuffer`, but its
+          length is then positive.
+
+          If `dataLogDir` is set, the transaction logs are in a second `version-2` directory. Move both aside.
+        zh: |
+          记录的校验和不包含其长度，因此 `zkTxnLogToolkit.sh` 既不能标出也不能修复这种损坏。完好的记录如果大于 `jute.maxbuffer`，也会产生同样的消息，但那时长度是正数。
+
+          如果设置了 `dataLogDir`，事务日志位于另一个 `version-2` 目录中，两个目录都要移走。

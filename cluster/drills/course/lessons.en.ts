@@ -141,6 +141,24 @@ export const englishLessons: LessonTexts = {
     shortcut:
       '`muster recover --from` compares copies of all data directories, and says whether one has writes that the others lack.',
   },
+  unknown: {
+    title: 'Yes, no or unknown',
+    paragraphs: [
+      'The routine asks four questions. `zk_ask` says whether a server serves, and `zk_last` whether its logs can be read without a gap. `zk_find` says whether the leader has a transaction, and `zk_check` whether the serving trees agree.',
+      "Each answer is yes, no or unknown, which `zk_check` prints as `Verified`, `NOT VERIFIED` or `UNKNOWN`. Unknown means that the command could not observe the answer, for example because a log was purged, a host is down, or ZooKeeper's tool has failed.",
+      'Unknown has two branches, and each keeps the copies and ends in your decision. With a leader, you decide whether the failed server may rejoin. Without one, you decide whether a majority may start without a voter that could not be compared. The second incident of the next drill takes the first branch.',
+    ],
+    question: 'Server 2 has failed, and the other two are serving. What do these answers show?',
+    choices: [
+      'The leader lacks a write of server 2.',
+      'The leader has every write of server 2.',
+      'Nothing yet about the writes after `0x100000073`.',
+    ],
+    outcome:
+      'The tool has stopped after that transaction, so the ID ends in `/partial`, and the log may hold more. The service is up, so there is time to compare the copies with Muster, which reads past the damage. If the leader lacks no write, clear server 2 and start it.',
+    conditions:
+      'You can also decide to go on without the comparison. A write that only server 2 has then remains only in its copy. In both cases, `zk_check` on the leader ends in `UNKNOWN`, because it cannot read that log either.',
+  },
   'server-list': {
     title: 'How a server finds its place',
     paragraphs: [
@@ -191,6 +209,7 @@ export const englishLessons: LessonTexts = {
     paragraphs: [
       'By default, a server with an empty database starts normally and votes like any other. As soon as a majority is running, it elects one of its own servers. It does not wait for the rest.',
       "A server that joins later must synchronize with that leader, and can lose whatever the leader lacks. It stays out only while its file `acceptedEpoch` is higher than the leader's epoch, a number that rises with each election.",
+      'If a host is down, `zk_find` answers unknown, because that server may have the newest data. If it also prints `A majority has data`, you can decide to start without that server. Keep it stopped when its host returns, and examine it first.',
     ],
     question: 'All three servers are down. You start servers 2 and 3 first. What happens?',
     choices: [
@@ -232,7 +251,7 @@ export const englishLessons: LessonTexts = {
     question: 'Was a client told that transaction `0x100000321` succeeded?',
     choices: ['No.', 'Yes.', 'The logs cannot tell.'],
     outcome:
-      'If all three have the same server list, and servers 2 and 3 kept their disks, it was never committed: copy the data of server 1, start it, and do not repeat the write. They kept their disks if both have been running since before that transaction, which `zk_since` checks. Otherwise, or if you cannot tell, the write may have been acknowledged. Keep server 1 stopped then, because a start discards it.',
+      '`zk_since` observes only whether a server has been running since before that transaction, and has thus kept its disk. If servers 2 and 3 have, and all three have the same server list, the transaction was never committed. You can then decide to give it up: copy the data of server 1, start it, and do not repeat the write. Otherwise, or if you cannot tell, the write may have been acknowledged. Keep server 1 stopped then, because a start discards it.',
     conditions:
       'The logs of servers 2 and 3 must cover that time. A server that has since purged its logs or received a snapshot can have a committed transaction that none of its logs shows.',
   },
@@ -308,6 +327,7 @@ export const englishCaptions: Readonly<Record<TaughtCommand, string>> = {
   serverList: 'Show its id and its server list',
   last: 'Show its last transaction on disk',
   find: 'Search for the `ID` of another server',
+  compare: 'Compare the copies, which on real hosts you fetch first',
   copy: 'Copy its data',
   since: 'Ask whether it has run since before that transaction',
   hold: 'Keep it stopped if it has exited',
@@ -336,10 +356,14 @@ export const englishCaptions: Readonly<Record<TaughtCommand, string>> = {
 };
 
 export const englishOutputNotes: Readonly<Record<SampledCommand, string>> = {
-  ask: 'Every command first names its server, so that you notice a wrong shell. A line with `+` is the tool that it runs. A server without a `Mode` has failed.',
+  ask: 'Every command first names its server, so that you notice a wrong shell. A line with `+` is the tool that it runs. A server has failed unless the answer is yes.',
   copy: 'Only a complete copy gets this line. After `FAILED`, the command has changed nothing, and says what it needs.',
   check:
-    'The leader prints these lines. Here the service works, but it lacks writes that server 2 had in step 1.',
+    'The leader prints these lines. It compares its history with the notes of step 1, and then asks each server. Here the service works, but it lacks writes that server 2 had.',
+  find: '`Found` gives yes, `Not found` gives no, and `Unknown` means that the logs cannot show it.',
+  since: 'This is an observation about one server. It does not say whether the transaction was committed.',
+  compare:
+    'Each copy is named after its `myid`. The leader, server 3, has every write of server 2, and later ones.',
   readLog:
     'Each kind of message appears once, after its line number. Compare the time with that of the outage, because a healthy server logs warnings too. `CRC check failed` means that a transaction log is corrupt.',
   last: 'The word after `Last:` is the ID of this server. It begins with the zxid, the session of the client and the number of its request, and names the server after `@`. `error -110` is a refused request, and no corruption. An epoch is the number of a term of leadership: a zxid has it before its last eight hexadecimal digits.',

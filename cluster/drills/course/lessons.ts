@@ -66,6 +66,16 @@ const table = {
       '                 EOF reached after 656 txns.',
     ].join('\n'),
   },
+  unknown: {
+    drill: 'Z01',
+    commands: ['compare'],
+    answer: 3,
+    excerpt: [
+      'server 2, zk_last:  Last: 0x100000073/0x10000f3cfb60001/0x2a@2/1/1799151620/partial',
+      '                    Answer: unknown (a log may be damaged, or only the tool may have failed)',
+      'leader, zk_find:    Answer: unknown (the logs cannot show whether this server has them)',
+    ].join('\n'),
+  },
   'server-list': {
     drill: 'Z12',
     laterDrills: ['Z04', 'Z05'],

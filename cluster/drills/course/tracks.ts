@@ -1,5 +1,5 @@
 /** The tracks of the course, the user's progress in them and the next step. */
-import { headlineOf, isPracticeRun, type PastRun } from '#api/drills/drill-report.ts';
+import { countSafePasses, headlineOf, isPracticeRun, type PastRun } from '#api/drills/drill-report.ts';
 import type { DrillSummary } from '#api/drills/drills.ts';
 import { type LessonName, lessonsBefore } from './lessons.ts';
 
@@ -55,29 +55,37 @@ interface UserProgress {
 }
 
 /**
- * A safe pass on any engine completes a drill and its lesson. Drills that cannot run on this system are left out. The
- * course continues with the track that was practised last, and the surprise follows all drills.
+ * A safe pass on any engine completes a drill and its lesson, but a drill needs one pass for each guided incident.
+ * Drills that cannot run on this system are left out. The course continues with the track that was practised last,
+ * and the surprise follows all drills.
  */
 export function courseOf(drills: readonly DrillSummary[], { runs, finishedLessons }: UserProgress): Course {
   const practice = runs.filter(isPracticeRun);
-  const resultsOf = (own: readonly PastRun[]) => ({
-    lastRun: own[0],
-    isDone: own.some((run) => headlineOf(run) === 'passed'),
-  });
   const stepsOf = (id: string): CourseStep[] => {
     const drill = drills.find((candidate) => candidate.id === id);
     if (drill === undefined || drill.unavailable !== undefined) return [];
-    const step = { kind: 'drill', drill, ...resultsOf(practice.filter((run) => run.drill === id)) } as const;
+    const passCount = countSafePasses(runs, id);
+    const lastRun = practice.find((run) => run.drill === id);
+    const step = {
+      kind: 'drill',
+      drill,
+      lastRun,
+      isDone: passCount >= (drill.guidedIncidents ?? 1),
+    } as const;
     const preparation = lessonsBefore(id).map(
       (lesson) =>
-        ({ kind: 'lesson', lesson, isDone: step.isDone || finishedLessons.includes(lesson) }) as const,
+        ({ kind: 'lesson', lesson, isDone: passCount > 0 || finishedLessons.includes(lesson) }) as const,
     );
     return [...preparation, step];
   };
   const surprises = practice.filter(
     ({ run, unassisted, engine }) => run.startsWith('surprise-') && unassisted && engine === 'zookeeper',
   );
-  const surprise = { kind: 'surprise', ...resultsOf(surprises) } as const;
+  const surprise = {
+    kind: 'surprise',
+    lastRun: surprises[0],
+    isDone: surprises.some((run) => headlineOf(run) === 'passed'),
+  } as const;
   const progress = tracks.map((track) => {
     const steps = track.drills.flatMap(stepsOf);
     return { track, steps: track === tracks.at(-1) && steps.length > 0 ? [...steps, surprise] : steps };

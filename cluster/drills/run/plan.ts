@@ -13,7 +13,7 @@ import { durationMs } from '../duration.ts';
 import type { Roles } from '../observation.ts';
 import { assignRoles, membersOfRoles } from '../roles.ts';
 import { variablesIn } from '../variables.ts';
-import { standardIncident, variedIncident } from '../variation.ts';
+import { guidedIncident, variedIncident } from '../variation.ts';
 import { carelessScript } from './careless-script.ts';
 import { type Opening, planOpening } from './opening.ts';
 
@@ -115,7 +115,7 @@ export function planRun(requested: RunRequest): Result<RunPlan, DisplayText> {
   const random = createSeededRandom(seed);
   const drill = isVaried
     ? variedIncident(requested.drill, random.fork('variation'))
-    : standardIncident(requested.drill);
+    : guidedIncident(requested.drill, seed);
   const request = { ...requested, drill };
   const script = selectScript(request);
   if (!script.ok) return script;

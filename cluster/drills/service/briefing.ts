@@ -2,7 +2,7 @@
 
 import type { CommandInput } from '#api/commands.ts';
 import type { DrillBriefing } from '#api/drills/drill-commands.ts';
-import { engineOf, type PastRun } from '#api/drills/drill-report.ts';
+import { countSafePasses, engineOf, type PastRun } from '#api/drills/drill-report.ts';
 import type { DrillSummary, LocalText } from '#api/drills/drills.ts';
 import { skillOf } from '#api/drills/skills.ts';
 import type { EngineName } from '#api/engine/engines.ts';
@@ -17,7 +17,7 @@ import { unavailableReason, withTypableSteps } from '#drills/platform.ts';
 import { describeMethodStep } from '#drills/report/step-text.ts';
 import { introduceRun } from '#drills/run/introduction.ts';
 import { isSelfPaced, limitMsOf } from '#drills/run/plan.ts';
-import { applyVariant, standardIncident } from '#drills/variation.ts';
+import { applyVariant, guidedIncident, guidedVersionsOf, nextGuidedSeed } from '#drills/variation.ts';
 import { bilingual } from '#i18n/chinese.ts';
 import { concatText } from '#i18n/message.ts';
 import { drillsMessages } from '#i18n/messages/drills.en.ts';
@@ -47,6 +47,7 @@ function summarizeDrill(
     practiceStatsOf(ownRuns.filter((run) => run.unassisted === unassisted));
   const onEngine = drillOnEngine(drill, engine);
   const unavailable = unavailableReason(onEngine, process.platform);
+  const guidedIncidents = guidedVersionsOf(onEngine).length;
   const wasPlayed = runs.some((run) => run.drill === drill.id && run.result !== 'aborted');
   return {
     id: drill.id,
@@ -58,6 +59,7 @@ function summarizeDrill(
     origin,
     grounding: [...drill.sources],
     members: drill.ensemble.size,
+    ...(guidedIncidents > 1 ? { guidedIncidents } : {}),
     skill: skillOf(onEngine.diagnosis.answer.cause),
     hasApplication: isApplication(drill.workload.profile),
     ...statsIn(false),
@@ -74,7 +76,11 @@ export function buildDrillBriefing(
 ): Result<DrillBriefing, ApiError> {
   const unsupported = unsupportedEngineError(listed.drill, options.engine);
   if (unsupported !== null) return fail(unsupported);
-  const drill = standardIncident(drillOnEngine(listed.drill, options.engine));
+  const onEngine = drillOnEngine(listed.drill, options.engine);
+  const drill = guidedIncident(
+    onEngine,
+    nextGuidedSeed(onEngine, countSafePasses(options.runs, onEngine.id)),
+  );
   const { briefing, question, isPlannedWork } = introduceRun({ drill, unassisted });
   return ok({
     summary: summarizeDrill(listed, options),

@@ -13,6 +13,7 @@ import { asCommand } from '#drills/drill-steps.ts';
 import { withTypableSteps } from '#drills/platform.ts';
 import { isSelfPaced } from '#drills/run/plan.ts';
 import { readDrill } from '#drills/validation/read-drill.ts';
+import { guidedVersionsOf } from '#drills/variation.ts';
 
 const courseDrills = tracks
   .flatMap((track) => track.drills)
@@ -111,8 +112,9 @@ it.each(courseDrills)(
     expect(isSelfPaced({ drill })).toBe(true);
     expect(isSelfPaced({ drill, unassisted: true })).toBe(false);
     expect(JSON.stringify([drill.hints, drill.walkthrough])).not.toContain('../');
+    const steps = guidedVersionsOf(drill).flatMap(({ walkthrough }) => walkthrough);
     expect(Object.values(taughtCommands)).toEqual(
-      expect.arrayContaining(drill.walkthrough.flatMap(({ run }) => run ?? [])),
+      expect.arrayContaining(steps.flatMap(({ run }) => run ?? [])),
     );
   },
 );
@@ -128,7 +130,11 @@ it.each(courseDrills.filter(({ decision }) => Array.isArray(decision?.answer)))(
 
 it.each(courseDrills)('shows no command of a POSIX shell in $id on Windows', (drill) => {
   const { hints, walkthrough, variation } = withTypableSteps(drill, 'win32');
-  const shown = [hints, walkthrough, variation?.variants.map((variant) => variant.hints)];
+  const shown = [
+    hints,
+    walkthrough,
+    variation?.variants.map((variant) => [variant.hints, variant.walkthrough]),
+  ];
   expect(JSON.stringify(shown)).not.toMatch(/\.sh\b|`zk_(?:copy|clear|last)|`(?:cp|mv|ls|cat|grep|echo) /);
   expect(hints.length).toBeGreaterThan(1);
   expect(withTypableSteps(drill, 'darwin')).toBe(drill);

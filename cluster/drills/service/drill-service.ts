@@ -3,7 +3,7 @@
 import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CommandInput, CommandOutput } from '#api/commands.ts';
-import { type DrillReport, engineOf } from '#api/drills/drill-report.ts';
+import { countSafePasses, type DrillReport, engineOf } from '#api/drills/drill-report.ts';
 import type { DrillRunView } from '#api/drills/drills.ts';
 import type { EngineName } from '#api/engine/engines.ts';
 import type { ApiError, Outcome } from '#api/errors.ts';
@@ -16,8 +16,9 @@ import type { ConsoleDrills } from '#control/console-server/ports.ts';
 import { measuredPars, summarizeDrillRun } from '#drills/history/past-run.ts';
 import { unpinnedSeed } from '#drills/history/surprise.ts';
 import { renderProvisionalReport } from '#drills/report/html-report.ts';
-import { planRun, type RunRequest } from '#drills/run/plan.ts';
+import { isTaught, planRun, type RunRequest } from '#drills/run/plan.ts';
 import { evaluateRun } from '#drills/scoring/evaluate-run.ts';
+import { nextGuidedSeed } from '#drills/variation.ts';
 import { bilingual } from '#i18n/chinese.ts';
 import { concatText } from '#i18n/message.ts';
 import { drillsErrors, drillsMessages } from '#i18n/messages/drills.en.ts';
@@ -108,7 +109,7 @@ export class DrillService implements ConsoleDrills {
       .toString(36)
       .padStart(6, '0')}`;
     const ownSeed = seed !== null && request.surprise === true ? unpinnedSeed(seed) : seed;
-    const plan = planRun({ ...request, drill, run, seed: ownSeed ?? String(randomInt(2 ** 32)) });
+    const plan = planRun({ ...request, drill, run, seed: ownSeed ?? this.#newSeed({ ...request, drill }) });
     if (!plan.ok) return fail(apiFailure('invalidInput', plan.error));
     const { instanceContext, runsFolder, history } = this.#options;
     const runService = new DrillService(this.#options);
@@ -154,6 +155,12 @@ export class DrillService implements ConsoleDrills {
     running.onChange(() => updateAlert(running.view()));
     this.#setCurrent({ ...current, console: instance.console.openUrl });
     return started;
+  }
+
+  #newSeed(request: Omit<RunRequest, 'run' | 'seed'>): string {
+    const seed = String(randomInt(2 ** 32));
+    const passCount = countSafePasses(this.#options.history.runs(), request.drill.id);
+    return isTaught(request) ? nextGuidedSeed(request.drill, passCount, seed) : seed;
   }
 
   /** Makes this run the target of subsequent commands. */

@@ -18,6 +18,8 @@ it('gives the course player only the drills that follow the lesson on the routin
   const [, onCall, data] = tracks;
   const drills = tracks.flatMap((track) => track.drills).map(readForZooKeeper);
   expect(createDrillJobs(drills, ['course']).map(({ drill }) => drill.id)).toEqual([
+    // Z01 has two guided incidents.
+    'Z01',
     ...onCall.drills,
     ...data.drills,
   ]);

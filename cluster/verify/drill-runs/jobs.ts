@@ -4,7 +4,7 @@ import { lessonsUpTo } from '#drills/course/tracks.ts';
 import type { Drill } from '#drills/drill-file.ts';
 import type { ScriptStep } from '#drills/drill-steps.ts';
 import { durationMs } from '#drills/duration.ts';
-import { variantsOf } from '#drills/variation.ts';
+import { guidedVersionsOf, variantsOf } from '#drills/variation.ts';
 import { usesCommand } from './generated/copying-run.ts';
 import { withBystanderZnodes } from './generated/generated-run.ts';
 import { isScored } from './generated/mistaken-run.ts';
@@ -63,12 +63,10 @@ function drillsOf(drill: Drill, kind: JobKind): readonly Drill[] {
   if (kind === 'careful') return [atHumanSpeed(drill)];
   if (kind === 'generated' || kind === 'shell' || kind === 'mistaken') return [withBystanderZnodes(drill)];
   if (variation === undefined) return kind === 'varied' ? [] : [drill];
-  const variants = ['reference', 'autopilot', 'wiping', 'incident', 'shell', 'copying', 'course'].includes(
-    kind,
-  )
+  const variants = ['reference', 'autopilot', 'wiping', 'incident', 'shell', 'copying'].includes(kind)
     ? []
     : variantsOf(drill);
-  return [drill, ...variants].map((variant) => {
+  return (kind === 'course' ? guidedVersionsOf(drill) : [drill, ...variants]).map((variant) => {
     const sizes = (variant.variation?.sizes ?? []).toSorted().slice(kind === 'varied' ? -1 : 0);
     return { ...variant, variation: { ...variation, sizes, variants: [] } };
   });

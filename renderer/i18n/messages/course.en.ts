@@ -7,6 +7,7 @@ export const en = {
   'course.lesson': 'Lesson',
   'course.lessonFirst': 'This drill builds on a lesson:',
   'course.done': 'Done',
+  'course.nextIncident': 'next incident',
   'course.notDone': 'Not done',
   'course.minutes': '{from}–{to} min',
   'course.duration': 'Duration',

@@ -10,6 +10,7 @@ export const zh = {
   'course.lesson': '讲解',
   'course.lessonFirst': '本演练基于以下讲解：',
   'course.done': '已完成',
+  'course.nextIncident': '下一个故障',
   'course.notDone': '未完成',
   'course.minutes': '{from}–{to} 分钟',
   'course.duration': '时长',

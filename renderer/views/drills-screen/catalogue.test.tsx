@@ -130,7 +130,18 @@ describe('course', () => {
     );
     expect(nextStep()).toContain('How a server finds its place');
     const track = screen.getByRole('region', { name: 'On call for ZooKeeper' });
-    expect(track.textContent).toMatch(/4 of 13 done.*Z01.*Copy first\..*Z12.*recovered unsafely/);
+    expect(track.textContent).toMatch(/5 of 14 done.*Z01.*Copy first\..*Z12.*recovered unsafely/);
+  });
+
+  it('continues with a passed drill until its second incident is passed too', async () => {
+    scripted.server.responses.set('drill.history', [run(95, { drill: 'Z01' })]);
+    await open(
+      '#/drills',
+      drills.map((drill) => (drill.id === 'Z01' ? { ...drill, guidedIncidents: 2 } : drill)),
+    );
+    expect(nextStep()).toContain('Drill Z01');
+    const track = screen.getByRole('region', { name: 'On call for ZooKeeper' });
+    expect(track.textContent).toMatch(/4 of 14 done.*Z01.*next incident/);
   });
 
   it('ends with an unassisted surprise on Apache ZooKeeper', async () => {

@@ -43,12 +43,14 @@ export async function playCourseRun(started: StartedDrillRun): Promise<PlayedRun
   function muster(...args: string[]) {
     const [program = '', ...start] = runtime.command;
     notes.push(`needed: muster ${args.join(' ')}`);
-    const options = { cwd: dataFolder, timeout: musterTimeoutMs };
+    const options = {
+      cwd: dataFolder,
+      timeout: musterTimeoutMs,
+      env: { ...process.env, MUSTER_DATA: dataFolder },
+    };
     // A preview exits with a code other than 0. The drill's result shows whether the command has worked.
     return new Promise<string>((resolve) => {
-      execFile(program, [...start, ...args, '--data', dataFolder], options, (_failure, stdout, stderr) =>
-        resolve(stdout + stderr),
-      );
+      execFile(program, [...start, ...args], options, (_failure, stdout, stderr) => resolve(stdout + stderr));
     });
   }
   await declareAtAlert(run);

@@ -56,7 +56,9 @@ export class LessonKnowledge implements Knowledge<ServerShell> {
       this.#diagnosis = operator.hasChange
         ? diagnosisOf(released.cause.misconfiguration, misconfigured, 'myid')
         : diagnosisOf('filesDeleted', withDeletedLog);
-    } else if (name === 'correctLists')
+    } else if (name === 'compareCopies' && operator.leaf?.leaf === 'rejoinUnconfirmed')
+      await this.#compareCopies(operator);
+    else if (name === 'correctLists')
       for (const { shell } of abandoned) shell.edit('conf/zoo.cfg', () => shell.readSaved('zoo.cfg'));
     else if (name === 'combineLogs') {
       const [highest] = servers.toSorted((a, b) => b.lastZxid - a.lastZxid);
@@ -65,6 +67,19 @@ export class LessonKnowledge implements Knowledge<ServerShell> {
       await this.#muster(...recover, '--confirm', requireMatch(plan, /(?<=--confirm )\w+/));
       this.#diagnosis = diagnosisOf(released.cause.corruptLog, servers);
     }
+  }
+
+  /** The player lets a server rejoin only if Muster says that its copy has no write of its own. */
+  async #compareCopies({ servers, failed }: Operator): Promise<void> {
+    const copies = servers.map(({ shell }) =>
+      requireMatch(shell.outputs.get('copy') ?? '', /(?<=^Complete: .*? )\/.*/m),
+    );
+    const comparison = await this.#muster('recover', '--from', ...copies);
+    for (const { myid } of failed)
+      requireMatch(
+        comparison,
+        new RegExp(`^(?:Copy|The \\d+ copies) [^.]*\\b${myid}\\b[^.]* no write that the others lack`, 'm'),
+      );
   }
 }
 
@@ -78,7 +93,8 @@ async function removeCause(
       `The player expects one failed server: ${[failed, ...more].map((it) => it?.answer).join('\n')}`,
     );
   const { shell, errors } = failed;
-  if (errors.includes('CRC check failed')) return diagnosisOf(released.cause.corruptLog, [failed]);
+  if (/CRC check failed|Unreasonable length = -/.test(errors))
+    return diagnosisOf(released.cause.corruptLog, [failed]);
   if (errors.includes('Too many connections')) {
     const limit = /^maxClientCnxns=.*/m;
     const usual = requireMatch(await leader.type('conf'), limit);

@@ -170,5 +170,6 @@ function LastResult({ step }: { readonly step: CourseStep }) {
   const t = useTranslate();
   if (step.kind === 'lesson' || step.lastRun === undefined || step.isDone) return null;
   const headline = headlineOf(step.lastRun);
+  if (headline === 'passed') return <Tag tone="accent">{t('course.nextIncident')}</Tag>;
   return <Tag tone={resultStyles[headline].tone}>{t(resultLabels[headline])}</Tag>;
 }

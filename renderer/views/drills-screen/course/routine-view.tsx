@@ -42,13 +42,17 @@ export function Routine({ drill, lesson }: { readonly drill: string; readonly le
 }
 
 function Repair({ drill, isInLesson }: { readonly drill: string; readonly isInLesson: boolean }) {
-  const { cases } = useRoutineTexts().rare;
+  const { steps, rare } = useRoutineTexts();
+  const { cases } = rare;
   const isReached = hasReached(drill);
   const hasShell = hasPosixShell(useHost().platform);
   const showInDrill = (text: string) => hasShell && <ShellCommand text={text} />;
   const showCommand = isInLesson && hasShell ? undefined : showInDrill;
   return (
     <>
+      <p className="my-1.5">
+        <CodeText text={steps.repair.note} />
+      </p>
       <RoutineTree node={prunedTree(isReached)} showCommand={showCommand} />
       {rareNames
         .filter((name) => isReached(rareCases[name].from))
