@@ -8,6 +8,7 @@ import { bugs as dataLoss } from './guards/data-loss.js';
 import { bugs as hosts } from './guards/hosts.js';
 import { bugs as observations } from './guards/observations.js';
 import { bugs as repair } from './guards/repair.js';
+import { bugs as routine } from './guards/routine.js';
 import { bugs as secrets } from './guards/secrets.js';
 import { bugs as terminal } from './guards/terminal.js';
 import { membership } from './membership.js';
@@ -38,6 +39,7 @@ export const guardBugs = [
   ...observations,
   ...hosts,
   ...repair,
+  ...routine,
   ...secrets,
   ...terminal,
 ];

@@ -73,6 +73,19 @@ describe('zk_hold', options, () => {
     expect(existsSync(join(servers[0].folder, 'held'))).toBe(true);
   });
 
+  it.each([
+    ['only this server', '', true],
+    ['a stop script', 'ExecStop=/opt/kafka/bin/zookeeper-server-stop.sh', false],
+  ])('decides whether to stop a systemd service with %s beside other servers', async (_, unit, isStopped) => {
+    const [first] = await startStandIns();
+    await first.crash();
+    const systemd = `zkr_uses_systemd() { :; }; systemctl() { echo '${unit}'; touch "$1"; }; zkr_signal_process() { :; }`;
+    expect(await first.run(`${systemd}; STOP='systemctl stop zookeeper@1'; zk_hold`)).toMatchObject({
+      code: 0,
+    });
+    expect(existsSync(join(first.folder, 'stop'))).toBe(isStopped);
+  });
+
   it('asks for a command of its own if a supervisor starts the server again', async () => {
     const servers = await startStandIns();
     const [first] = servers;

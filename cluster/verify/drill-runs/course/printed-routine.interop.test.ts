@@ -1,5 +1,5 @@
 // Follows the printed routine on real servers, to the letter and with one slip.
-import { appendFileSync, lstatSync } from 'node:fs';
+import { appendFileSync, existsSync, lstatSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { modeIn } from './examine.ts';
@@ -10,6 +10,19 @@ import { type OutageName, outageNamed, outages } from './testing/outages.ts';
 async function servingProcesses({ all }: Hosts): Promise<readonly string[]> {
   const answers = await Promise.all(all.map(async (host) => (await host.mode()) && host.must('zk_pid')));
   return answers.filter((pid) => pid !== undefined);
+}
+
+/** Without `--force`, a command may end only its own server, and only if the others are a serving quorum. */
+function protectQuorum(hosts: Hosts): void {
+  for (const host of hosts.all)
+    host.aroundStop = async (run) => {
+      const [before, own] = [await servingProcesses(hosts), (await host.run('zk_pid')).output];
+      const result = await run();
+      const needed = before.filter((pid) => pid !== own || before.length <= 2);
+      const ended = needed.filter((pid) => !existsSync(`/proc/${pid}/fd/0`));
+      expect(ended, hosts.transcript.join('\n')).toEqual([]);
+      return result;
+    };
 }
 
 /** Steps 1 and 2 must leave every serving server alone, and a missing write must be reported and have a copy. */
@@ -23,6 +36,7 @@ async function follow(name: OutageName, slip: Slip) {
   const serving = await servingProcesses(hosts);
   operator.afterCopies = async () =>
     expect(await servingProcesses(hosts)).toEqual(expect.arrayContaining([...serving]));
+  protectQuorum(hosts);
   await operator.follow();
   const verdict = operator.checks.at(-1) ?? '';
   const transcript = hosts.transcript.join('\n');

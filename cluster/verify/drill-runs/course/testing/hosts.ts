@@ -33,7 +33,14 @@ const layouts = [
   'mkdir data; echo 3 >myid; ln -s ../myid data/myid',
 ];
 
+interface Outcome {
+  readonly code: unknown;
+  readonly output: string;
+}
+
 export class Host {
+  /** Surrounds each command that could stop a server, and has no `--force`. */
+  aroundStop = (run: () => Promise<Outcome>) => run();
   readonly id: number;
   readonly folder: string;
   readonly port: number;
@@ -81,7 +88,12 @@ stop) kill ${id === 2 ? '' : '-9 '}$(${findPid}) 2>/dev/null || { echo 'No serve
   }
 
   /** Runs lines as if they were pasted: an error in one does not end the shell. */
-  run(...lines: readonly string[]): Promise<{ code: unknown; output: string }> {
+  run(...lines: readonly string[]): Promise<Outcome> {
+    const mayStop = lines.some((line) => /zk_(?:stop|hold)(?! --force)/.test(line));
+    return mayStop ? this.aroundStop(() => this.#run(lines)) : this.#run(lines);
+  }
+
+  #run(lines: readonly string[]): Promise<Outcome> {
     const pasted = lines.map((line) => (lines.length > 1 ? `(eval ${shellQuote(line)})` : line));
     const script = `exec 2>&1\n${this.#settings}\n${pasted.join('\n')}`;
     return new Promise((resolve) => {
