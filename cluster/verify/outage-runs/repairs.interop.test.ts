@@ -54,3 +54,17 @@ it.skipIf(!hasNamespaces || !findApache().ok)(
     expect(stdout).toContain('\n3 service\n');
   },
 );
+
+it.skipIf(!hasNamespaces || !findApache().ok)(
+  "the printed routine repairs a crash on Debian's layout without settings (needs root, iproute2 and ZooKeeper)",
+  { timeout: 600_000 },
+  async () => {
+    const folder = writeEvidence({});
+    const program = join(repositoryRoot, 'dist/node/outages.js');
+    const seed = ['--routine', '1', '--from', '1'];
+    const { stdout } = await promisify(execFile)(process.execPath, [program, ...seed, '--output', folder], {
+      env: { ...process.env, MUSTER_HOME: folder },
+    });
+    expect(stdout).toMatch(/^service .* debian, crashedLeader, .*: rejoin > Verified \(\d+ s\)$/m);
+  },
+);

@@ -21,6 +21,8 @@ import { type RepairMode, repairModes, runRepair } from './repair/run-repair.ts'
 import { type RestartTrials, runRestarts } from './restart/run-restarts.ts';
 import { layouts, runTraced, type TracedTrials } from './restart/traced/run-traced.ts';
 import { namedHost, sandboxHost } from './restart/traced/trial-hosts.ts';
+import { runRoutine } from './routine/run-routine.ts';
+import { routineSettings } from './routine/settings.ts';
 import { namespaces, prepareSandbox } from './sandbox.ts';
 import { appliesTo, runScenario, type Scenario } from './scenario.ts';
 
@@ -39,6 +41,7 @@ interface Arguments {
   readonly lost?: number;
   readonly lives?: number;
   readonly varied?: number;
+  readonly routine?: number;
   readonly bench?: true;
   readonly from: number;
   readonly with: RepairMode;
@@ -115,6 +118,7 @@ const selectRepairs = ({
   lost = 0,
   lives = 0,
   varied = 0,
+  routine = 0,
   from,
 }: Arguments) => [
   ...(repair ? [...fixedCases, ...leaderCrashes] : []),
@@ -124,6 +128,7 @@ const selectRepairs = ({
   ...Array.from({ length: lost }, (_, index) => lostWritesCase(from + index)),
   ...Array.from({ length: lives }, (_, index) => lifeSettings(from + index)),
   ...Array.from({ length: varied }, (_, index) => variedSettings(from + index)).flat(),
+  ...Array.from({ length: routine }, (_, index) => routineSettings(from + index)),
 ];
 
 async function runJob(job: Job, scenarios: readonly Scenario[]): Promise<void> {
@@ -137,7 +142,8 @@ async function runJob(job: Job, scenarios: readonly Scenario[]): Promise<void> {
   }
   const scenario = scenarios.find(({ name }) => name === job.scenario);
   if (scenario !== undefined) return runScenario(scenario, release, job.output);
-  const seed = Number(/^(?:life|varied)-(\d+)/.exec(job.scenario ?? '')?.[1] ?? 0);
+  const seed = Number(/^(?:life|varied|routine)-(\d+)/.exec(job.scenario ?? '')?.[1] ?? 0);
+  if (job.scenario === `routine-${seed}`) return runRoutine(routineSettings(seed), release, job.output);
   const life = [lifeSettings(seed), ...variedSettings(seed)].find(({ name }) => name === job.scenario);
   if (life !== undefined) return runLife(life, release, job.output);
   const repair = repairCase(job.scenario ?? '');
@@ -200,6 +206,7 @@ const parseArguments = () =>
       'run muster recover on seeded hosts and outages, each with and without text logs; needs sudo',
       integerParser({ min: 1 }),
     )
+    .option('--routine <count>', 'follow the printed routine in seeded outages', integerParser({ min: 1 }))
     .option('--bench', 'time muster recover, doctor and restart against the same work by hand')
     .option(
       '--restarts <count>',
@@ -249,6 +256,9 @@ export async function runOutages(scenarios: readonly Scenario[]): Promise<number
     queue.push(...selected.map(({ name }) => ({ ...prepared, scenario: name, mode })));
   }
   if (queue.length === 0) throw new Error(`No scenario matches ${only}`);
+  // An interrupted run of seeds should have tried every release.
+  const position = ({ scenario }: Job) => repairs.findIndex(({ name }) => name === scenario);
+  queue.sort((a, b) => position(a) - position(b));
   const counts = new Map<string, number>();
   const work = async () => {
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
