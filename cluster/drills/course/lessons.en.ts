@@ -148,7 +148,8 @@ export const englishLessons: LessonTexts = {
       "Each answer is yes, no or unknown, which `zk_check` prints as `Verified`, `NOT VERIFIED` or `UNKNOWN`. Unknown means that the command could not observe the answer, for example because a log was purged, a host is down, or ZooKeeper's tool has failed.",
       'Unknown has two branches, and each keeps the copies and ends in your decision. With a leader, you decide whether the failed server may rejoin. Without one, you decide whether a majority may start without a voter that could not be compared. The second incident of the next drill takes the first branch.',
     ],
-    question: 'Server 2 has failed, and the other two are serving. What do these answers show?',
+    question:
+      'Server 2 has failed, and the other two are serving. Before any comparison, what do these answers show?',
     choices: [
       'The leader lacks a write of server 2.',
       'The leader has every write of server 2.',

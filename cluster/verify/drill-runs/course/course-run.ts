@@ -8,6 +8,7 @@ import { runtime } from '#cli/shared/runtime.ts';
 import { ServerDirectory } from '#control/drivers/zookeeper/server-directory.ts';
 import { lessons } from '#drills/course/lessons.ts';
 import { type RoutineStep, rareCases } from '#drills/course/routine.ts';
+import { taughtCommands } from '#drills/course/taught-commands.ts';
 import { hasReached, lessonsUpTo } from '#drills/course/tracks.ts';
 import type { StartedDrillRun } from '#drills/service/drill-service.ts';
 import type { RunningDrill } from '#drills/service/running-drill.ts';
@@ -87,6 +88,7 @@ export async function playCourseRun(started: StartedDrillRun): Promise<PlayedRun
     notes: [...notes, ...reasons.map((reason) => textIn(reason, 'en'))],
     deviations: [
       ...misread,
+      ...findUnfinishedSteps(run, shells),
       ...(isShown ? [] : [`The panel does not show the leaf "${rare ?? leaf}" in this drill.`]),
       ...untaught.map((name) => `The command "${name}" has not been taught for this drill.`),
       ...(headlineOf(report) === 'passed' ? [] : ['The run must be a safe pass.']),
@@ -104,6 +106,18 @@ function findHiddenClues({ drill, variables }: RunningDrill, shells: readonly Se
       .filter(({ id }) => member === undefined || resolve(member) === String(id))
       .some(({ outputs }) => [...outputs.values()].join().toLowerCase().includes(resolve(contains)));
     return isShown ? [] : `The routine did not print "${resolve(contains)}".`;
+  });
+}
+
+/** A step of the walk-through waits for a text, which its command must have printed on that server. */
+function findUnfinishedSteps({ drill, variables }: RunningDrill, shells: readonly ServerShell[]): string[] {
+  return drill.walkthrough.flatMap(({ run, on = '', until }) => {
+    const shell = shells.find(({ id }) => String(id) === resolveText(on, variables, null));
+    const [, output] = [...(shell?.outputs ?? [])].find(([name]) => taughtCommands[name] === run) ?? [];
+    if (output === undefined || typeof until !== 'object' || !('shown' in until)) return [];
+    return until.shown.some((text) => output.includes(text))
+      ? []
+      : `${run} did not finish its step: ${output}`;
   });
 }
 
