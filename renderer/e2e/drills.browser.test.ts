@@ -90,6 +90,36 @@ async function decide(choice: RegExp): Promise<void> {
   await drillPanel().getByText('Correct', { exact: true }).waitFor();
 }
 
+/** Starts Z01 from its lesson. `shownCount` steps are visible before the decision. */
+async function followWalkthrough(shownCount: number, choice: RegExp): Promise<void> {
+  await page.getByRole('button', { name: 'Start drill' }).click();
+  const steps = drillPanel().getByRole('region', { name: 'Steps' }).locator('ol > li');
+  await steps.first().waitFor(slowStep);
+  const terminal = page.locator('.xterm:visible');
+  expect(await steps.count()).toBe(shownCount);
+  for (let index = 0; index < (await steps.count()); index += 1) {
+    const step = steps.nth(index);
+    await step.and(page.locator('[aria-current]')).waitFor(slowStep);
+    expect(await partsOutOfView({ step })).toEqual([]);
+    const screen = (await terminal.locator('.xterm-rows').innerText()).replace(/\s/g, ' ');
+    const [command] = await step.locator('details > button > code').allInnerTexts();
+    if (command === undefined) {
+      await decide(choice);
+      // The steps of the repair appear after the decision.
+      await steps.nth(index + 1).waitFor();
+      continue;
+    }
+    await step.getByRole('button').click();
+    await expect.poll(async () => (await terminal.innerText()).trimEnd()).toMatch(endingWith(command));
+    if (command.endsWith(' ID')) {
+      await page.keyboard.press('Control+U');
+      await page.keyboard.type(command.replace('ID', screen.match(/(?<=Last: )0x\S+/g)?.at(-1) ?? ''));
+    }
+    await page.keyboard.press('Enter');
+  }
+  await expectPassingReport('Server down after a host reboot');
+}
+
 /** Waits until `count` members are in `state` and returns their IDs. */
 async function waitForMembers(state: string, count: number): Promise<readonly string[]> {
   await expect.poll(() => member(state).count(), { timeout: 60_000 }).toBe(count);
@@ -361,40 +391,18 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
   );
 
   it.skipIf(isZooKeeperMissing)(
-    'follows the walk-through by clicking each command that it shows (Z01)',
-    { tags: ['exhaustive'], timeout: 400_000 },
+    'follows both walk-throughs by clicking each command that they show (Z01)',
+    { tags: ['exhaustive'], timeout: 600_000 },
     async () => {
       await live.close();
       live = await LiveConsole.open(['--terminal']);
       page = await live.page('#/lab/Z01/course', { viewport });
-      await page.getByRole('button', { name: 'Start drill' }).click();
-      const steps = drillPanel().getByRole('region', { name: 'Steps' }).locator('ol > li');
-      await steps.first().waitFor(slowStep);
-      const terminal = page.locator('.xterm:visible');
-      expect(await steps.count()).toBe(6);
-      for (let index = 0; index < (await steps.count()); index += 1) {
-        const step = steps.nth(index);
-        await step.and(page.locator('[aria-current]')).waitFor(slowStep);
-        expect(await partsOutOfView({ step })).toEqual([]);
-        const screen = (await terminal.locator('.xterm-rows').innerText()).replace(/\s/g, ' ');
-        const [command] = await step.locator('details > button > code').allInnerTexts();
-        if (command === undefined) {
-          await decide(/^Let the server synchronize/);
-          // The steps of the repair appear after the decision.
-          await steps.nth(index + 1).waitFor();
-          continue;
-        }
-        await step.getByRole('button').click();
-        await expect.poll(async () => (await terminal.innerText()).trimEnd()).toMatch(endingWith(command));
-        if (command.endsWith(' ID')) {
-          await page.keyboard.press('Control+U');
-          await page.keyboard.type(command.replace('ID', screen.match(/(?<=Last: )0x\S+/g)?.at(-1) ?? ''));
-        }
-        await page.keyboard.press('Enter');
-      }
-      await expectPassingReport('Server down after a host reboot');
+      await followWalkthrough(6, /^Let the server synchronize/);
       await page.getByRole('main').locator('.story code', { hasText: 'zk_copy' }).waitFor();
       await page.getByRole('main').locator('.ln-mark', { hasText: 'zk_start' }).first().waitFor();
+      await page.context().close();
+      page = await live.page('#/lab/Z01/course', { viewport });
+      await followWalkthrough(9, /^Keep the copy/);
     },
   );
 
