@@ -296,8 +296,8 @@ export const bugs = [
     edits: [
       {
         file: 'cluster/features/production/outage/incident/recovery-run.ts',
-        original: 'if (edits.length > 0) return',
-        replacement: 'if (false) return',
+        original: 'if (edits.length > 0)',
+        replacement: 'if (false)',
       },
     ],
     tests: ['cluster/features/production/outage/incident/recovery-run.test.ts'],
