@@ -119,7 +119,7 @@ function wrapped(text: string, width: number, first = ''): string[] {
   const lines = [first];
   // A line can end after any Chinese character, but neither before its punctuation nor within code.
   for (const [word] of text.matchAll(
-    / ?`[^`]+`[,.:?，。：、？]?|\p{Script=Han}[，。：、？”]?| ?[^\s`\p{Script=Han}]+/gu,
+    / ?`[^`]+`[,.:?，。：、？]?| ?\p{Script=Han}[，。：、？”]?| ?[^\s`\p{Script=Han}]+/gu,
   ))
     if (stringWidth(lines.at(-1) + plain(word)) > width)
       lines.push(' '.repeat(first.length) + plain(word).trimStart());

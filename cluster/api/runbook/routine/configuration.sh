@@ -2,13 +2,13 @@
 
 # zkr_setting NAME [FILE]
 zkr_setting() {
-  LC_ALL=C sed -n "s/^[[:space:]]*$1[[:space:]]*[=:][[:space:]]*\(.*[^[:space:]]\).*/\1/p" "${2:-$conf}" | tail -n 1
+  sed -n "s/^[[:space:]]*$1[[:space:]]*[=:][[:space:]]*\(.*[^[:space:]]\).*/\1/p" "${2:-$conf}" | tail -n 1
 }
 
 # Reads a server list, and prints "ID ROLE HOST QUORUM_ADDRESS CLIENT_HOST CLIENT_PORT" for each line, with "-" for a
 # part that it lacks.
 zkr_parse_list() {
-  LC_ALL=C tr -d ' \t\r[]' | LC_ALL=C awk -F '[=;]' '/^server\.[0-9]+=/ {
+  tr -d ' \t\r[]' | awk -F '[=;]' '/^server\.[0-9]+=/ {
     role = $2 ~ /:observer/ ? "observer" : "voter"
     quorum = $2; sub(/:(participant|observer)/, "", quorum)
     host = quorum; sub(/\|.*/, "", host); sub(/:[0-9]+:[0-9]+$/, "", host)
@@ -43,7 +43,7 @@ zkr_read_configuration() {
   servers=$(zkr_parse_list <"$list")
   voters=$(zkr_print "$servers" | grep -c ' voter ')
   majority=$((voters / 2 + 1))
-  id=$(LC_ALL=C sed -n '1s/^[[:space:]]*\([0-9][0-9]*\)[[:space:]]*$/\1/p' "$data/myid" 2>/dev/null)
+  id=$(sed -n '1s/^[[:space:]]*\([0-9][0-9]*\)[[:space:]]*$/\1/p' "$data/myid" 2>/dev/null)
   if [ "$voters" -le 1 ]; then id=${id:-1}; fi
   port=${PORT:-$(zkr_listed "$id" 6)}
   port=${port:-$(zkr_setting clientPort)}

@@ -24,7 +24,7 @@ zkr_is_function zk_text || zk_text() {
 # Prints each kind of warning once, the newest first.
 zk_log() (
   zkr_begin
-  zk_text | LC_ALL=C tr -d '\000-\010\013-\037' | LC_ALL=C awk '
+  zk_text | tr -d '\000-\010\013-\037' | awk '
     /INFO|WARN|ERROR/ { isLog = 1 }
     /WARN|ERROR|Refusing|TOOK|^[a-z].*(Exception|Error)/ {
       kind = $0; gsub(/.*\] - |[0-9][0-9a-f]+/, "", kind); newest[kind] = NR; text[kind] = $0

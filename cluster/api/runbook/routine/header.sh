@@ -66,9 +66,18 @@ zkr_answer() {
 
 zkr_is_function() { [ "$(command -v "$1")" = "$1" ]; }
 
+# Call it only in a subshell. The text tools of macOS fail at bytes that are invalid in the user's locale.
+# shellcheck disable=SC2317 # The other functions call these.
+zkr_prepare_shell() {
+  set +efu
+  awk() { LC_ALL=C command awk "$@"; }
+  sed() { LC_ALL=C command sed "$@"; }
+  tr() { LC_ALL=C command tr "$@"; }
+}
+
 # Every command begins by saying where it runs.
 zkr_begin() {
-  set +efu
+  zkr_prepare_shell
   # Without a working awk, a server would seem to have no logs.
   [ "$(zkr_awk 'BEGIN { print counter("0x100000010") }')" = 16 ] || zkr_fail 'awk does not work. Check the PATH.'
   zkr_find_server

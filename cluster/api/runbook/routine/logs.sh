@@ -5,7 +5,7 @@
 zkr_awk() {
   program=$1
   shift
-  LC_ALL=C awk "$@" '
+  awk "$@" '
     # Zxids are compared as padded text, because awk would round them.
     function key(zxid) { sub(/^0x/, "", zxid); sub(/[^0-9a-f].*/, "", zxid); return sprintf("%17s", zxid) }
     function epoch_of(zxid) { return substr(key(zxid), 1, 9) }
@@ -82,7 +82,7 @@ zkr_run_tool() {
       "-Djute.maxbuffer=$((size < 1 << 30 ? size : 1 << 30))" -Dzookeeper.jute.maxbuffer.extrasize=1024 \
       -cp "$jars" "org.apache.zookeeper.server.$1" "$2" </dev/null 2>&1
     printf '\n%s\n' $?
-  } | LC_ALL=C tr -c '\n -~' '?' | zkr_awk '
+  } | tr -c '\n -~' '?' | zkr_awk '
     function utc(time, days, year, month, hour) {
       days = int(time / 86400) + 719483; year = int((4 * days + 3) / 1461); days -= 365 * year + int(year / 4)
       month = int((5 * days + 2) / 153); hour = int(time % 86400 / 3600)
@@ -130,7 +130,7 @@ zkr_fail_without_tool() {
   if zkr_has '^NO_TOOL' "$1"; then zkr_fail "Java cannot run ZooKeeper's tools from $jars. Put java on the PATH, and set JARS."; fi
 }
 
-zkr_current_epoch() { LC_ALL=C tr -cd 0-9 2>/dev/null <"$data/version-2/currentEpoch" | grep . || echo 0; }
+zkr_current_epoch() { tr -cd 0-9 2>/dev/null <"$data/version-2/currentEpoch" | grep . || echo 0; }
 
 # Prints the zxid that the server has reported, unless that is only the start of an epoch.
 zkr_served_zxid() { zkr_print "$answer" | zkr_field Zxid | grep -vE '^0x0$|00000000$'; }

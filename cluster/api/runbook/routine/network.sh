@@ -129,7 +129,7 @@ zkr_error_of() { zkr_send "$1" "$2" "$(zkr_connect_request)$3" "$4" | zkr_bytes 
 # release 3.5, the server list of its process follows.
 zkr_open_session() {
   zkr_send "$1" "$2" "$(zkr_connect_request; zkr_read_request; zkr_close_request)" | zkr_bytes |
-    LC_ALL=C awk 'NR == 13 { print } NR > 65 { printf "%c", ($1 > 31 && $1 < 127 ? $1 + 0 : 10) } END { print "" }'
+    awk 'NR == 13 { print } NR > 65 { printf "%c", ($1 > 31 && $1 < 127 ? $1 + 0 : 10) } END { print "" }'
 }
 
 zkr_zxid_of() { zkr_srvr "$1" "$2" | zkr_field Zxid | grep -x '0x[0-9a-f]*'; }

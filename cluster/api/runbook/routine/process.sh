@@ -3,7 +3,7 @@
 # The commands find the process themselves, so this default gives them nothing.
 zkr_is_function zk_pid || zk_pid() (
   [ -z "${zkr_is_searching:-}" ] || exit 1
-  set +efu
+  zkr_prepare_shell
   zkr_find_server
   [ -n "$pid" ] && echo "$pid"
 )
@@ -24,9 +24,11 @@ zkr_path_in() {
 
 # Sets processes to one line "PID CONFIGURATION" for each ZooKeeper server, and pid to the answer of zk_pid.
 zkr_list_processes() {
-  processes=$(ps -A -ww -o pid= -o ucomm= -o args=) || zkr_fail 'ps does not work. Install the package procps.'
+  # In another locale, ps replaces the characters of a path that are outside ASCII.
+  if zkr_has_proc; then locale=C.UTF-8; else locale=en_US.UTF-8; fi
+  processes=$(LC_ALL=$locale ps -A -ww -o pid= -o ucomm= -o args=) || zkr_fail 'ps does not work. Install the package procps.'
   processes=$(zkr_print "$processes" |
-    LC_ALL=C sed -nE 's/^ *([0-9]+) +java .*\.(QuorumPeerMain|ZooKeeperServerMain) +/\1 /p' |
+    sed -nE 's/^ *([0-9]+) +java .*\.(QuorumPeerMain|ZooKeeperServerMain) +/\1 /p' |
     while read -r process file; do zkr_print "$process $(zkr_path_in "$process" "$file")"; done)
   pid=$(zkr_is_searching=1; zk_pid)
   [ $? -le 1 ] || zkr_fail 'zk_pid does not work. Define it so that it prints the process id of the server.'
@@ -57,7 +59,7 @@ zkr_select_process() {
     if [ -n "$process" ] && zkr_is_own "$process" "$file"; then echo "$process"; fi
   done)
   case $own in *[!0-9]*) zkr_fail "Several processes use the data of this server: $(echo "$own" | tr '\n' ' ')" ;; esac
-  if [ -n "$pid" ] && [ "$pid" != "$own" ] && [ -n "$(zkr_file_of "$pid")" ]; then
+  if [ -n "$pid" ] && [ "$pid" != "$own" ] && [ -f "$(zkr_file_of "$pid")" ]; then
     zkr_fail "zk_pid names a process that runs with $(zkr_file_of "$pid"), and not with $conf. Correct CONF or zk_pid."
   fi
   pid=${own:-$pid}
@@ -72,7 +74,7 @@ zkr_is_running() {
 
 # zkr_property NAME: prints a system property of the process.
 zkr_property() {
-  [ -z "$pid" ] || ps -ww -o args= -p "$pid" | LC_ALL=C sed -n "s/.* -D$1=\([^ ]*\).*/\1/p"
+  [ -z "$pid" ] || ps -ww -o args= -p "$pid" | sed -n "s/.* -D$1=\([^ ]*\).*/\1/p"
 }
 
 # Prints when the process started, in seconds since 1970.

@@ -121,7 +121,9 @@ zk_writes() (
   zkr_require_data
   zkr_has '^[0-9a-f]{1,8}$' "$1" || zkr_fail 'Give an epoch: a zxid without its 0x and its last eight digits.'
   zkr_width=0
-  records=$(zkr_logs_from "0x${1}00000001" | zkr_read_logs | grep -E "^(0x$1......../|[A-Z])")
+  # A single server has the epoch 0, which its zxids omit.
+  if [ "$1" = 0 ]; then zxids='0x[^/]{1,8}'; else zxids="0x$1.{8}"; fi
+  records=$(zkr_logs_from "$(printf '0x%x' $((0x$1 << 32 | 1)))" | zkr_read_logs | grep -E "^($zxids/|[A-Z])")
   [ -n "$records" ] || zkr_fail "The logs have no transaction of the epoch $1."
   zkr_print "$records" | zkr_list_records '^[^U]* UTC (createSession|closeSession|error|create2? .?/(check-@|zk-stop,))' &&
     echo "$(zkr_print "$records" | grep -c .) transactions read"

@@ -10,7 +10,7 @@ zkr_admin_port() {
 # LOGS is "gap" or "-". A transaction without a copy of its own is in the next copy that was made.
 zkr_report() {
   printf '@report@%s@%s@%s@%s@' "$id" "$(date +%s)" "$(uname -n | tr -c 'A-Za-z0-9.\n-' '?')" "$(zkr_admin_port)"
-  zkr_notes | LC_ALL=C tr -c '\n -~' '?' | awk '
+  zkr_notes | tr -c '\n -~' '?' | awk '
     $2 == "gap" || $2 == "cleared" { hasGap = $2 == "gap" }
     $2 ~ /^0x/ { name[++count] = $2; copy[count] = $0; sub(/^[^ ]* [^ ]* ?/, "", copy[count]) }
     END {
@@ -79,7 +79,7 @@ zkr_verify() {
   findings=$(zkr_print "$findings"; zkr_compare_trees)
   zkr_print "$findings" | sed -nE 's/^(yes|no|unknown|-) //p'
   if zkr_has '^- +The copy|^- +No copy' "$findings"; then
-    echo 'Keep every copy. Run zk_copy here, and fetch that copy and those above. Then compare them:'
+    echo 'Keep every copy. Unless you have compared them, run zk_copy here, fetch that copy and those above, and run:'
     zkr_print "  muster recover --from LEADER_COPY$(zkr_print "$findings" | sed -n 's/^copy//p' | sort -u | tr -d '\n')"
   fi
   if zkr_has '^no ' "$findings"; then echo 'NOT VERIFIED: see the servers above.' && exit 1; fi
@@ -168,7 +168,7 @@ zkr_compare_trees() {
   zkr_use_as_client "$address" "$port" >&3 || result='unknown The leader has not accepted both a read and a write.'
   zkr_ask_peers | while read -r peer _ host peer_port peer_mode; do
     if [ "$peer_mode" = 'no answer' ]; then
-      echo "unknown Server $peer: UNKNOWN. It does not answer, so it may be down. If it has another client port, set PEERS."
+      echo "unknown Server $peer: UNKNOWN. It does not answer. If it is down, begin again at step 1. If it has another port, set PEERS."
       continue
     elif ! zkr_is_serving "$peer_mode"; then
       echo "no Server $peer: NOT SERVING. It answers at $host:$peer_port, but is in no quorum." && continue

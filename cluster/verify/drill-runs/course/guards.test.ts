@@ -111,7 +111,7 @@ describe('zk_start', options, () => {
 });
 
 it.each([
-  ['awk', 'awk() { return 139; }', /awk does not work/],
+  ['awk', 'ln -s /bin/false awk; PATH=$PWD:$PATH', /awk does not work/],
   ['Java', 'java() { return 137; }', /^Answer: unknown/m],
 ])('gives no answer about the logs if %s fails', options, async (_, failure, output) => {
   const [first] = await startStandIns();
