@@ -114,7 +114,7 @@ export const outages: Readonly<Record<OutageName, Outage>> = {
     for (const id of quorum) if (id !== follower) faults.noData(servers, id);
     await servers.form(...quorum);
   },
-  /** Each server has another corrupt record. */
+  /** The corrupt records are at different positions of the logs. */
   async corruptEverywhere(scene) {
     const { servers, application } = scene;
     await application.create(20);

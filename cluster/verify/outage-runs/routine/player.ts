@@ -126,7 +126,8 @@ export class Player extends RoutineOperator<RootShell> {
       if (isSuccess || (length < all.length && stdout.includes(`is up on ${length} of ${all.length} `)))
         return;
       const next: string | undefined = /\n {2}(muster recover .*)$/.exec(stdout.trim())?.[1];
-      command = next === command ? undefined : next;
+      const givesUpLiveHost = length === all.length && next?.includes('--without');
+      command = next === command || givesUpLiveHost ? undefined : next;
     }
     this.#oracle.report('stuck', 'muster recover has not verified the ensemble.');
   }
