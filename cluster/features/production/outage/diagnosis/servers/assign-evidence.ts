@@ -39,13 +39,25 @@ function lastIdOf(streams: readonly LogStream[]): number | null {
   return entries.reduce((a, b) => ((b.at ?? 0) >= (a?.at ?? 0) ? b : a), entries[0])?.run.id ?? null;
 }
 
-/** `myid` is what the next start will use, but only the log shows whether the running process has read it. */
-function idOf({ streams, documents }: Group): number | null {
-  const written = documents.flatMap((document) => (document.kind === 'myid' ? (document.id ?? []) : []));
+const writtenIdOf = ({ documents }: Group): number | undefined =>
+  documents.flatMap((document) => (document.kind === 'myid' ? (document.id ?? []) : []))[0];
+
+/**
+ * `myid` is what the next start will use, but only the log shows whether the running process has read it. Servers of one
+ * installation can share their log, so an id that belongs to another server on the machine does not count.
+ */
+function idOf(group: Group, groups: readonly Group[]): number | null {
+  const { streams, documents, manifest } = group;
+  const [logged, written, machine] = [lastIdOf(streams), writtenIdOf(group), manifest?.values['machine']];
+  const isOfNeighbour = groups.some(
+    (other) =>
+      machine !== undefined && other.manifest?.values['machine'] === machine && writtenIdOf(other) === logged,
+  );
+  if (isOfNeighbour && written !== undefined) return written;
   const [reported] = documents.flatMap((document) =>
     document.kind === 'configuration' ? document.assignments.filter(({ name }) => name === 'serverId') : [],
   );
-  return lastIdOf(streams) ?? written[0] ?? (Number(reported?.value) || null);
+  return logged ?? written ?? (Number(reported?.value) || null);
 }
 
 function groupByOwner({ streams, documents }: Pick<Evidence, 'streams' | 'documents'>): readonly Group[] {
@@ -117,7 +129,7 @@ function partsById(stream: LogStream): readonly (readonly [number | null, LogStr
 
 function mergeById(groups: readonly Group[]): readonly Group[] {
   const [idOfHost, idOnPort] = [idsByHost(groups), idsByPort(groups)];
-  for (const group of groups) group.id = idOf(group) ?? idOfHost(group) ?? idOnPort(group);
+  for (const group of groups) group.id = idOf(group, groups) ?? idOfHost(group) ?? idOnPort(group);
   const withId: Group[] = [];
   return groups.filter((group) => {
     if (group.id === null) return true;
@@ -173,7 +185,7 @@ function idsByPort(groups: readonly Group[]): (group: Group) => number | null {
     const ports = assignmentsOf(group.documents).flatMap(({ name, value }) =>
       name === 'clientPort' ? [value] : [],
     );
-    for (const port of new Set(ports)) ids.set(port, ids.has(port) ? null : idOf(group));
+    for (const port of new Set(ports)) ids.set(port, ids.has(port) ? null : idOf(group, groups));
   }
   return ({ name }) => ids.get(/:(\d+)$/.exec(name)?.[1]) ?? null;
 }

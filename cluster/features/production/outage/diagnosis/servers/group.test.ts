@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { collected } from '../testing/collected.ts';
 import { activeCauses, diagnoseFiles } from '../testing/outages.ts';
 
 const line = (second: number, timeoutMs: number) =>
@@ -38,3 +39,9 @@ it.each([log.map((text, index) => `zoo${1 + (index % 2)}  | ${text}`), twoMyids(
     expect(await hasDuplicateId(lines)).toBe(true);
   },
 );
+
+it('keeps the id of a stopped server whose text log its neighbour also writes', async () => {
+  const servers = collected([{}, { mode: 'follower' }, { mode: 'leader' }], { machine: 'shared' });
+  const diagnosis = await diagnoseFiles({ ...servers, 'zk-1/logs/zookeeper.out': `${log.join('\n')}\n` });
+  expect(activeCauses(diagnosis).filter((cause) => cause.startsWith('duplicateId'))).toEqual([]);
+});
