@@ -1,6 +1,7 @@
 /** Judges each command of the routine by the processes, the files and a client, without the script or Muster's readers. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { answerIn, diskIn } from '../../drill-runs/course/examine.ts';
 import type { Application } from './application.ts';
 import type { Servers, Status } from './servers.ts';
@@ -14,6 +15,8 @@ export interface Finding {
   readonly detail: string;
 }
 
+/** Kafka's stop script does not wait for the processes that it has signalled. */
+const exitMs = 2_000;
 const hex = (value: bigint) => `0x${value.toString(16)}`;
 
 export class Oracle {
@@ -40,6 +43,7 @@ export class Oracle {
     const isIntact = command === 'zk_last' && !servers.damaged.has(id);
     const logged = isIntact ? this.#transactions(id) : [];
     const output = await run();
+    if (servers.settings.layout === 'sharedHost' && /zk_hold|zk_stop/.test(command)) await sleep(exitMs);
     const ended = servers.voters.filter((other) =>
       processes[other - 1]?.some((pid) => !servers.processes(other).includes(pid)),
     );
