@@ -13,10 +13,11 @@ zkr_report() {
   zkr_notes | tr -c '\n -~' '?' | awk '
     $2 == "gap" || $2 == "cleared" { hasGap = $2 == "gap" }
     $2 ~ /^0x/ { name[++count] = $2; copy[count] = $0; sub(/^[^ ]* [^ ]* ?/, "", copy[count]) }
+    $2 ~ /^0x/ && NF > 2 { copyOf[$2] = copy[count] }
     END {
       printf "%s@", (hasGap ? "gap" : "-")
       for (i = count; i >= 1; i--) {
-        if (copy[i] == "") copy[i] = later; else later = copy[i]
+        if (copy[i] == "") copy[i] = (name[i] in copyOf) ? copyOf[name[i]] : later; else later = copy[i]
         sub(/@/, "~", name[i]); gsub(/[ @=,:~%\\"\047]/, "?", copy[i])
         if (!seen[name[i]]++) printf "%s=%s@", name[i], copy[i]
       }

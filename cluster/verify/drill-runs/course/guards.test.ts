@@ -214,14 +214,14 @@ describe('zk_check', options, () => {
   it('names a write that all servers have lost, and a gap that is no longer visible', async () => {
     const [, , leader] = await beforeVerdict(async (servers) => {
       const [first, second] = servers;
-      await first.run('zk_last');
+      await first.run('zk_copy; zk_last');
       second.writeLog([7]);
       await second.run('zk_last');
       rmSync(join(second.folder, 'data/version-2/log.100000007'));
       for (const server of servers) server.writeLog([1, 2]);
     });
     expect((await leader.run('zk_check')).output).toMatch(
-      /Server 1: NOT IN SERVICE.*Server 2: UNKNOWN. Its logs had a gap.*^NOT VERIFIED/ms,
+      /Server 1: NOT IN SERVICE.*The copy \S+zk-copy-.*Server 2: UNKNOWN. Its logs had a gap.*^NOT VERIFIED/ms,
     );
   });
 });
