@@ -207,7 +207,8 @@ containerName=$container_name
 containerId=$container_id
 namespace=$namespace
 pid=$pid
-maxBuffer=$(property jute.maxbuffer)"
+maxBuffer=$(property jute.maxbuffer)
+configuredMaxBuffer=$([ -n "$pid" ] || configured_max_buffer)"
 }
 
 # Removes comments, and each value that has a secret or whose name suggests one. Hosts and folders can have any name.

@@ -10,6 +10,14 @@ start_settings() {
   cat "${config%/*}/java.env" "${config%/*}/zookeeper-env.sh" "${config%/*}/environment"
 } 2>/dev/null
 
+# Prints the jute.maxbuffer that those files name. Debian's init script also reads its file in /etc/default.
+configured_max_buffer() {
+  {
+    start_settings
+    case $config in (/etc/zookeeper/*) cat /etc/default/zookeeper 2>/dev/null ;; esac
+  } | sed -En 's/^[^#]*-Djute\.maxbuffer=([0-9]+).*/\1/p' | tail -n 1
+}
+
 # Prints the log folders of the process. Without one, prints those that its start names, and that an earlier process used.
 own_log_folders() {
   if [ -n "$pid" ]; then

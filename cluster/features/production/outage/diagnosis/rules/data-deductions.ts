@@ -44,11 +44,12 @@ export const logGaps: Deduce = ({ servers }) =>
       : [],
   );
 
-/** A server that is serving, or that runs with a limit of its own, is not affected. */
+/** A server is not affected if it serves, runs with a limit of its own, or has a sufficient one in the files of its start. */
 export const oversizedRecords: Deduce = ({ servers }) =>
   withData(servers).flatMap(({ server, data: { oversized } }): Deduction[] => {
     if (oversized === null || isServing(server) || server.manifest?.values['maxBuffer'] !== undefined)
       return [];
+    if (Number(server.manifest?.values['configuredMaxBuffer']) >= oversized.bytes) return [];
     const evidence = [
       { file: oversized.file, line: null, text: `a valid record has ${oversized.bytes} bytes` },
     ];
