@@ -256,7 +256,7 @@ export async function runOutages(scenarios: readonly Scenario[]): Promise<number
     queue.push(...selected.map(({ name }) => ({ ...prepared, scenario: name, mode })));
   }
   if (queue.length === 0) throw new Error(`No scenario matches ${only}`);
-  // An interrupted run of seeds should have tried every release.
+  // The releases alternate, so that an interrupted run has still tried each of them.
   const position = ({ scenario }: Job) => repairs.findIndex(({ name }) => name === scenario);
   queue.sort((a, b) => position(a) - position(b));
   const counts = new Map<string, number>();

@@ -20,7 +20,7 @@ const imitations = [
 ];
 
 export class Application {
-  /** By path, in Latin-1. */
+  /** The acknowledged values by path, decoded as Latin-1. */
   readonly acknowledged = new Map<string, string | null>();
   readonly #servers: Servers;
   #count = 0;

@@ -24,7 +24,7 @@ export function prepareNetwork(): void {
   writeFileSync('/srv/bin/ssh', ssh);
 }
 
-/** Returns null if the process has ended meanwhile. */
+/** Returns null if the process has already exited. */
 function readProcess(read: () => string): string | null {
   try {
     return read();

@@ -21,7 +21,7 @@ const hex = (value: bigint) => `0x${value.toString(16)}`;
 
 export class Oracle {
   readonly findings: Finding[] = [];
-  /** What is worth counting, but no fault. */
+  /** Observations that the result reports, but that do not fail the run. */
   readonly remarks = new Set<string>();
   readonly #servers: Servers;
   readonly #application: Application;
@@ -35,7 +35,7 @@ export class Oracle {
     this.findings.push({ outcome, detail });
   }
 
-  /** Runs a command in the shell of a server, and judges its effect and its output. */
+  /** Runs a command in a server's shell, and checks its output and which processes it has ended. */
   async watch(id: number, command: string, run: () => Promise<string>): Promise<string> {
     const servers = this.#servers;
     const before = await servers.statuses();
@@ -88,7 +88,7 @@ export class Oracle {
     });
   }
 
-  /** Clients can write during the command, so the ID may name a later transaction than the last of `before`. */
+  /** Clients can write while the command runs, so the reported transaction may be later than those in `before`. */
   #judgeLast(id: number, output: string, before: readonly string[]): void {
     if (/^Damaged/m.test(output) || answerIn(output) === 'no')
       this.report('alarm', `zk_last calls the intact logs of server ${id} damaged.`);

@@ -1,4 +1,4 @@
-/** The outages that a seed can draw. Each begins with an ensemble in which every server serves. */
+/** The outages that a seed can select. Each begins with an ensemble in which every server serves. */
 import { readFileSync, rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SeededRandom } from '#base/seeded-random.ts';

@@ -38,7 +38,7 @@ export class Player extends RoutineOperator<RootShell> {
     this.#exiting = exiting;
   }
 
-  /** No outage has a cause outside the data, and the base class takes each decision. */
+  /** Only the comparison needs an action here: the generated outages change no configuration. */
   async #carryOut(name: InstructionName): Promise<void> {
     if (name !== 'compareCopies') return;
     const comparison = await this.#compareCopies();

@@ -14,7 +14,7 @@ const commandSecondsMax = 200;
 
 export class RootShell implements Shell {
   readonly server: Server;
-  /** The folder that a command has last called complete. */
+  /** The folder of the last copy that a command has reported as complete. */
   lastCopy: string | undefined;
   readonly #program: string;
   readonly #oracle: Oracle;

@@ -23,7 +23,7 @@ async function play(servers: Servers, application: Application, oracle: Oracle):
   const leader = await servers.leader();
   const follower = ((leader + random.below(servers.voters.length - 1)) % servers.voters.length) + 1;
   await outages[outage]({ servers, application, random, leader, follower });
-  // The writes to a stale quorum would have to be given up.
+  // No client writes to a stale quorum, because its repair discards those writes.
   if (features.includes('writer') && outage !== 'staleQuorum') application.keepWriting();
   const player = new Player(servers, oracle, outage === 'exitsAgain' ? follower : null);
   await player.follow();

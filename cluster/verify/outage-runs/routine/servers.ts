@@ -87,14 +87,14 @@ export class Servers extends Hosts {
     });
   }
 
-  /** A supervisor gives up, as it does at its start limit. */
+  /** The supervisor stops restarting the server, as systemd does at its start limit. */
   override async kill(...ids: number[]): Promise<void> {
     await super.kill(...ids);
     for (const { machine, onRequest } of ids.map((id) => this.at(id)))
       machine.run(onRequest['OWN_STOP'] ?? ':');
   }
 
-  /** Of each server that serves. */
+  /** Has one entry for each serving server. */
   async statuses(): Promise<Status[]> {
     const answers = this.reachable.map(async (id) => {
       const server = { host: address(this.at(id).machine.host), port: this.at(id).port };

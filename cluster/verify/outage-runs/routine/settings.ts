@@ -1,4 +1,4 @@
-/** What a seed draws for a run of the printed routine. */
+/** The settings that a seed selects for a run of the printed routine. */
 import { createSeededRandom } from '#base/seeded-random.ts';
 import { pick } from '../lives/life.ts';
 

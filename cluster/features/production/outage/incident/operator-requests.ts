@@ -52,7 +52,7 @@ export function wereRequested(requests: readonly DisplayText[], { incident }: Re
   return requests.every((text) => incident.state.requested.includes(String(text)));
 }
 
-/** Asks for everything at once. Returns null if the operator says that it is done. */
+/** Requests all manual steps together. Returns null once the operator has confirmed that they are done. */
 export async function requestManualSteps(
   edits: readonly DisplayText[],
   requests: readonly DisplayText[],

@@ -218,7 +218,7 @@ export class ObservationRecord {
     return true;
   }
 
-  /** The first loss stays, because the data before it is the most complete. After a restore by Muster, a later loss is still recorded. */
+  /** Keeps the first unaccepted loss, because its observation has the most data. A loss after a restore by Muster is still recorded. */
   addLoss(loss: NonNullable<Observed['loss']>, latest: Observation | null): void {
     const open = this.read().loss;
     this.update({ latest, loss: open === null || open.report.isRestore ? loss : open });

@@ -39,7 +39,7 @@ interface Outcome {
 }
 
 export class Host {
-  /** Surrounds each command that could stop a server, and has no `--force`. */
+  /** Wraps each command without `--force` that could stop a server, so that a test can check its effect. */
   aroundStop = (run: () => Promise<Outcome>) => run();
   readonly id: number;
   readonly folder: string;

@@ -61,7 +61,7 @@ export class StandIn {
     return this.#process !== undefined;
   }
 
-  /** Takes the counters of transactions in the first epoch. */
+  /** Writes a log whose transactions have these counters in epoch 1. */
   writeLog(counters: readonly number[]): void {
     const text = counters.map((counter) => record(firstZxid + counter, "delete '/a")).join('');
     writeFileSync(
@@ -97,7 +97,7 @@ export class StandIn {
     if (this.#process?.kill('SIGKILL')) await once(this.#process, 'exit');
   }
 
-  /** Stands for a supervisor. */
+  /** Calls `restart` when the process exits, as a supervisor would. */
   onExit(restart: () => void): void {
     this.#process?.once('exit', restart);
   }

@@ -44,7 +44,7 @@ export const logGaps: Deduce = ({ servers }) =>
       : [],
   );
 
-/** A server is not affected if it serves, runs with a limit of its own, or has a sufficient one in the files of its start. */
+/** Does not apply to a serving server, to a process that sets `jute.maxbuffer`, or if the start files set a sufficient value. */
 export const oversizedRecords: Deduce = ({ servers }) =>
   withData(servers).flatMap(({ server, data: { oversized } }): Deduction[] => {
     if (oversized === null || isServing(server) || server.manifest?.values['maxBuffer'] !== undefined)
