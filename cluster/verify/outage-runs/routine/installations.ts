@@ -54,9 +54,9 @@ function installLogging({ machine, release: { logging, pattern } }: Order, folde
 const debianCommand = `-cp $CLASSPATH $JAVA_OPTS $ZOOMAIN $ZOOCFG`;
 const initScript = `#!/bin/sh
 . /etc/zookeeper/conf/environment
-daemon='start-stop-daemon --quiet --oknodo --pidfile /run/zookeeper.pid'
+daemon='start-stop-daemon --quiet --oknodo --pidfile /var/run/zookeeper/zookeeper.pid'
 case $1 in
-start) $daemon --start --make-pidfile --background --chuid zookeeper --exec $JAVA -- ${debianCommand} ;;
+start) mkdir -p /var/run/zookeeper && $daemon --start --make-pidfile --background --chuid zookeeper --exec $JAVA -- ${debianCommand} ;;
 stop) $daemon --stop --retry TERM/30/KILL/5 --remove-pidfile ;;
 esac
 `;

@@ -194,6 +194,7 @@ dataLink=$(link_target "$data_dir")
 dataLogLink=$(link_target "$data_log_dir")
 newlyInstalled=$(is_newly_installed && echo yes)
 startScript=$start_script
+initScript=$init_script
 startConfig=$start_config
 startFolder=$start_folder
 pidFile=$([ ! -f "$data_dir/zookeeper_server.pid" ] || echo yes)
@@ -507,7 +508,7 @@ main() {
   silent_folder= hidden_process= numeric_owners=
   silence= client_host= first_status=
   file_versions= log_folder= newest_log= log_count= output_file= padding_sum=
-  read_only= peer_ports= free_kib= supervisor= other_mount=
+  read_only= peer_ports= free_kib= supervisor= init_script= other_mount=
   folders_from=configuration config_option=--config plain_settings=
   [ -z "$has_source" ] || config_option='`?config=PATH`'
   mode=${1-} data_state=complete modified=$(printf %011o "$(date +%s)")

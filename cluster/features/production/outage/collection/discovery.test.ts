@@ -70,6 +70,46 @@ describe('the supervisor of a stopped server', { tags: ['linux'] }, () => {
   });
 });
 
+describe("the init script of Debian's package", { tags: ['linux'] }, () => {
+  const debian = {
+    'etc/zookeeper/conf/zoo.cfg': 'dataDir=/ROOT/data',
+    'etc/init.d/zookeeper': '. /ROOT/etc/zookeeper/conf/environment',
+    'data/myid': '1',
+  };
+  it.each<[string, Files, string | undefined]>([
+    ['without systemd', {}, '/ROOT/etc/init.d/zookeeper'],
+    ['with systemd', { 'run/systemd/system/other.service': '' }, undefined],
+    ['after a start by zkServer.sh', { 'data/zookeeper_server.pid': '7' }, undefined],
+    [
+      'that starts another installation',
+      { 'etc/init.d/zookeeper': '/ROOT/zk/bin/zkServer.sh $1' },
+      undefined,
+    ],
+  ])('%s', async (_, files, expected) => {
+    const found = await imitate({ ...debian, ...files }).collect({
+      config: '/ROOT/etc/zookeeper/conf/zoo.cfg',
+    });
+    expect(found['initScript']).toBe(expected);
+  });
+});
+
+describe('the configured jute.maxbuffer of a stopped server', { tags: ['linux'] }, () => {
+  const flags = (name: string, bytes: number) => `export ${name}="-Xmx1g -Djute.maxbuffer=${bytes}"\n`;
+  it.each<[string | undefined, Files]>([
+    ['5', { 'zk/bin/zkServer.sh': flags('JVMFLAGS', 5) }],
+    ['6', { 'etc/profile.d/zk.sh': flags('JVMFLAGS', 6) }],
+    ['7', { 'etc/profile.d/zk.sh': flags('JVMFLAGS', 9), 'zk/conf/java.env': flags('JVMFLAGS', 7) }],
+    [undefined, { 'zk/conf/java.env': `# ${flags('JVMFLAGS', 5)}${flags('CLIENT_JVMFLAGS', 5)}` }],
+    [
+      undefined,
+      { 'etc/profile.d/zk.sh': flags('JVMFLAGS', 6), ...unit('zk', '/ROOT/zk/bin/zkServer.sh start') },
+    ],
+  ])('is %s with %j', async (expected, files) => {
+    const found = await imitate({ ...installation, ...files }).collect({ config });
+    expect(found['configuredMaxBuffer']).toBe(expected);
+  });
+});
+
 it('tells whether the start script has left a trace', { tags: ['linux'] }, async () => {
   const files = { ...installation, 'zk/bin/zkServer.sh': 'ZOOPIDFILE=', 'data/version-2/log.1': 'ZKLG' };
   const isUnused = async (log: string) =>

@@ -17,12 +17,21 @@ find_supervisor() {
   if [ -n "$pid" ]; then
     [ ! -d /run/systemd/system ] || find_process_unit
     [ -n "$unit" ] || find_parent
+    if grep -qsx "$pid" /var/run/zookeeper/zookeeper.pid; then find_init_script; fi
   elif [ -n "$seen_config" ]; then
-    unit=$seen_unit supervisor=$seen_supervisor
+    unit=$seen_unit supervisor=$seen_supervisor init_script=$seen_init_script
   else
     [ ! -d /run/systemd/system ] || find_unit
     find_supervisor_file
+    [ -f "$data_dir/zookeeper_server.pid" ] || find_init_script
   fi
+}
+
+# Without systemd, Debian's package is started by its init script. That reads JAVA_OPTS, which zkServer.sh ignores.
+find_init_script() {
+  [ -z "$unit$supervisor" ] && [ ! -d /run/systemd/system ] && [ "$config" -ef /etc/zookeeper/conf/zoo.cfg ] || return 0
+  set -- /etc/init.d/zookeeper
+  if [ -x "$1" ] && grep -q /etc/zookeeper/conf/environment "$1"; then init_script=$1; fi
 }
 
 # A server that was started by hand can belong to the unit of sshd or cron.

@@ -106,6 +106,7 @@ export function collectScript(settings: CollectSettings): string {
     ['seen_unit', seen?.get('unit')],
     ['seen_output_file', seen?.get('outputFile')],
     ['seen_start_script', seen?.get('startScript')],
+    ['seen_init_script', seen?.get('initScript')],
     ['seen_start_folder', seen?.get('startFolder')],
     ['peer_host_name', peer?.get('host')],
     ['seen_supervisor', seen?.get('supervisor')],

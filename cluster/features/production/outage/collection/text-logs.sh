@@ -10,12 +10,19 @@ start_settings() {
   cat "${config%/*}/java.env" "${config%/*}/zookeeper-env.sh" "${config%/*}/environment"
 } 2>/dev/null
 
-# Prints the jute.maxbuffer that those files name. Debian's init script also reads its file in /etc/default.
+# Prints the jute.maxbuffer that the next start may get. Where several places name one, the later overrides the earlier.
 configured_max_buffer() {
   {
+    env
+    if [ -z "$unit$init_script" ]; then
+      user_home=$(sed -n "s/^$user:[^:]*:[^:]*:[^:]*:[^:]*:\([^:]*\):.*/\1/p" /etc/passwd)
+      cat /etc/environment /etc/profile /etc/profile.d/*.sh
+      ! answers "$user_home" || cat "$user_home/.profile" "$user_home/.bash_profile" "$user_home/.bashrc"
+    fi
+    [ -z "$start_script" ] || cat "$start_script" "${start_script%/*}/kafka-run-class.sh" "${start_script%/*}/zkEnv.sh"
     start_settings
-    case $config in (/etc/zookeeper/*) cat /etc/default/zookeeper 2>/dev/null ;; esac
-  } | sed -En 's/^[^#]*-Djute\.maxbuffer=([0-9]+).*/\1/p' | tail -n 1
+    case $config in (/etc/zookeeper/*) cat /etc/default/zookeeper ;; esac
+  } 2>/dev/null | sed -En '/CLIENT_JVMFLAGS=/d; s/^[^#]*-Djute\.maxbuffer=([0-9]+).*/\1/p' | tail -n 1
 }
 
 # Prints the log folders of the process. Without one, prints those that its start names, and that an earlier process used.

@@ -54,6 +54,8 @@ export interface Site {
   readonly config: string | undefined;
   /** The paths through which it was started, with their links. `home` and `config` are the targets of those. */
   readonly startPaths?: { readonly [Kind in 'script' | 'config' | 'folder']: string | undefined } | undefined;
+  /** Takes the place of the distribution's script, and runs as root. */
+  readonly initScript?: string | undefined;
   readonly dataDir: string | undefined;
   readonly dataLogDir: string | undefined;
   /** Each assignment of these two in `config`, as `name=value`. */

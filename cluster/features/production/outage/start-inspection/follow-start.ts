@@ -37,7 +37,8 @@ export function startScriptOf(
   supervisor: GivenSupervisor,
 ): string | undefined {
   const isScript = supervisor === 'script' || (supervisor === 'host' && !collected.has('supervisor'));
-  return isScript && !collected.has('unit') ? collected.get('expectedScript') : undefined;
+  const initScript = supervisor === 'host' ? collected.get('initScript') : undefined;
+  return isScript && !collected.has('unit') ? (initScript ?? collected.get('expectedScript')) : undefined;
 }
 
 function newReader(
@@ -146,17 +147,18 @@ function fromUnit(name: string, context: StartContext): FollowedStart {
 
 function scriptWords(script: string, verb: string, config = ''): readonly string[] {
   if (script.endsWith('-start.sh')) return verb === 'start' ? [script, '-daemon', config] : [script, config];
-  return script.startsWith('/usr/share/') ? [script, verb] : [script, verb, config];
+  return /^\/(?:usr\/share|etc\/init\.d)\//.test(script) ? [script, verb] : [script, verb, config];
 }
 
-/** Muster runs the script with the user's login profile if that gives more of the running command. */
+/** Muster runs an init script as root, and any other with the user's login profile if that gives more of the running command. */
 function fromScript(script: string, context: StartContext): FollowedStart {
   const { running, files } = context;
   const { collected, user } = running;
   const words = scriptWords(script, 'start', collected.get('startConfig')).map((word) => literal(word));
   const login = variablesIn(files.facts.record('login'));
+  const isInitScript = script === collected.get('initScript');
   function follow(launcher: 'env' | 'with_profile') {
-    const reader = newReader(context);
+    const reader = newReader(context, isInitScript || user.id === '0');
     let shell = shellWith(login.size > 0 ? login : running.environment, collected.get('startFolder') ?? '/');
     if (launcher === 'with_profile') {
       const own = ['.bash_profile', '.bash_login', '.profile'].map(
@@ -185,7 +187,7 @@ function fromScript(script: string, context: StartContext): FollowedStart {
     };
   }
   const plain = follow('env');
-  if (plain.launch !== null && plain.lost.length === 0) return plain;
+  if (isInitScript || (plain.launch !== null && plain.lost.length === 0)) return plain;
   const withProfile = follow('with_profile');
   const isSame =
     JSON.stringify(plain.command) ===

@@ -286,9 +286,10 @@ describe('a start by systemd', () => {
   });
 
   it.each([
-    ['OPTIONS=-Xmx1g', 'yes -Xmx1g'],
-    ['NAME=nobody', 'untestedFiles=/etc/default/zk'],
-  ])('follows an init script that runs as root to %s in its defaults', async (line, expected) => {
+    ['its generated unit', 'OPTIONS=-Xmx1g', 'yes -Xmx1g'],
+    ['its generated unit', 'NAME=nobody', 'untestedFiles=/etc/default/zk'],
+    ['Muster', 'OPTIONS=-Xmx1g', 'yes -Xmx1g'],
+  ])('follows an init script that %s runs as root to %s in its defaults', async (starter, line, expected) => {
     const generated = '/run/systemd/generator.late/zk.service';
     const text =
       '[Unit]\nSourcePath=/etc/init.d/zk\n[Service]\nType=forking\nKillMode=process\nExecStart=/etc/init.d/zk start';
@@ -302,6 +303,7 @@ launch() { start-stop-daemon --start --background --chuid $NAME --exec /usr/bin/
 case "$1" in start) launch ;; esac`,
     });
     host.records = { unit: `FragmentPath=${generated}` };
+    if (starter === 'Muster') host.values = { initScript: '/etc/init.d/zk' };
     expect(await host.write(generated, text).write('/etc/default/zk', line).outcome()).toBe(expected);
   });
 });

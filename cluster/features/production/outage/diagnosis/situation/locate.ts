@@ -109,6 +109,10 @@ function withPeerSupervisor(
   );
   const supervisor = running.find((it) => 'supervisor' in it)?.['supervisor'];
   if (supervisor !== undefined) return { ...found, supervisor };
+  if ('initScript' in found) {
+    const { initScript: _unused, ...withoutInitScript } = found;
+    return running.length === 0 || running.some((it) => 'initScript' in it) ? found : withoutInitScript;
+  }
   const { startScript: _assumed, ...withoutScript } = found;
   if ('scriptUnused' in found && running.length === 0) return withoutScript;
   const unit = running.find((it) => 'unit' in it && it['host'] !== found['host'])?.['unit'];
@@ -301,6 +305,8 @@ export function locate(located: Located, options: SiteOptions): Site {
     home: deployment?.config.exec(config ?? '')?.groups?.['home'],
     config,
     startPaths: startPathsOf(own),
+    initScript:
+      (options.supervisor ?? found?.['givenSupervisor']) ? undefined : asPath(found?.['initScript']),
     // The containers of one image differ only in their ids.
     ...foldersOf(
       deployment?.image && foldersOf(server).dataLogDir === undefined ? (complete ?? server) : server,

@@ -1,6 +1,7 @@
 import { assert, expect, it } from 'vitest';
 import { examinePaths } from '#features/production/outage/diagnosis/worker/diagnose.ts';
 import { startDifferences } from '../../repair-plan/start-check.ts';
+import { supervisorFor } from '../../repair-plan/steps/supervisors.ts';
 import { verificationFailures } from '../../repair-plan/verification.ts';
 import { writeEvidence } from '../testing/outages.ts';
 
@@ -51,4 +52,17 @@ it.each([
   ['givenSupervisor=script', 'pid=7\nsupervisor=runsv', 'script'],
 ])('gives a stopped server with %j, whose peer has %j, the supervisor %s', async (own, peer, expected) => {
   expect((await examine(own, peer)).site.supervisor).toBe(expected);
+});
+
+const init = 'initScript=/etc/init.d/zookeeper';
+
+it.each([
+  [`${init}\nscriptUnused=yes`, '', 'root: /etc/init.d/zookeeper start'],
+  [init, `pid=7\n${init}`, 'root: /etc/init.d/zookeeper start'],
+  [`${init}\npid=7`, 'pid=7', 'root: /etc/init.d/zookeeper start'],
+  [init, 'pid=7', 'zk: /zk/bin/zkServer.sh start'],
+  [`${init}\ngivenSupervisor=script`, '', 'zk: /zk/bin/zkServer.sh start'],
+])('starts a server with %j, whose peer has %j, as %s', async (own, peer, expected) => {
+  const { user, command } = supervisorFor((await examine(own, peer)).site).start;
+  expect(`${user}: ${command?.match(/\S+ start\b/)}`).toBe(expected);
 });

@@ -101,7 +101,35 @@ function onHost(site: Site): Supervisor {
   };
 }
 
+/** Follows a stop script, which can leave the process running. */
+function endProcess(site: Site): readonly string[] {
+  const { isSameProcess, isRunning } = onHost(site);
+  const kill = (signal: string) => (isSameProcess ? `! ${isSameProcess} || kill ${signal}${site.pid}` : ':');
+  return [
+    kill(''),
+    `n=0; while ${isRunning}; do [ $((n += 1)) -lt 30 ] || exit; [ $n != 10 ] || ${kill('-9 ')}; sleep 1; done`,
+  ];
+}
+
+const asRoot = (...statements: readonly string[]): Command => ({
+  command: statements.join('; '),
+  runOn: 'server',
+  user: 'root',
+});
+
+function withInitScript(site: Site, name: string): Supervisor {
+  return {
+    ...onHost(site),
+    name,
+    checkStart: `check_script ${name}`,
+    stop: asRoot(`${name} stop`, ...endProcess(site)),
+    stopNote: messages.stopScript,
+    start: asRoot(...createFolders(site), `${name} start`),
+  };
+}
+
 function withScripts(site: Site): Supervisor {
+  if (site.initScript !== undefined) return withInitScript(site, quote(site.initScript));
   const host = onHost(site);
   const { sharesHost, deployment, startPaths } = site;
   const scripts = deployment?.scripts;
@@ -121,15 +149,12 @@ function withScripts(site: Site): Supervisor {
   const previewStart = site.start && `${enterFolder}${chooseLauncher(name, site.start)}`;
   const checkStart = site.start && `check_script ${name}`;
   const cleanUp = site.dataDir === undefined ? [] : ['remove_stale_pid_file'];
-  const kill = (signal: string) =>
-    host.isSameProcess ? `! ${host.isSameProcess} || kill ${signal}${site.pid}` : ':';
   // Without its pid file, `zkServer.sh stop` does nothing and exits with 0. A frozen JVM ignores its signal.
   const stop = [
     ...(previewStart && site.pid ? [previewStart] : []),
     ...cleanUp,
     `${previewStart && site.pid ? '$launcher ' : ''}${filled(scripts.stop)}`,
-    kill(''),
-    `n=0; while ${host.isRunning}; do [ $((n += 1)) -lt 30 ] || exit; [ $n != 10 ] || ${kill('-9 ')}; sleep 1; done`,
+    ...endProcess(site),
   ];
   const launch = `${previewStart ? `${previewStart}; $launcher ` : ''}${filled(scripts.start)}`;
   const start = host.onFiles([...createFolders(site), ...cleanUp, launch].join('; '));
@@ -153,11 +178,6 @@ export const dependentUnitTexts = ({ name: server, supervisor, dependentUnits = 
 
 function withSystemd(site: Site): Supervisor {
   const unit = `${site.unit ?? 'zookeeper'}.service`;
-  const asRoot = (...statements: readonly string[]): Command => ({
-    command: statements.join('; '),
-    runOn: 'server',
-    user: 'root',
-  });
   return {
     ...onHost(site),
     name: unit,
