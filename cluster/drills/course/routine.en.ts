@@ -22,7 +22,7 @@ export const englishRoutine: RoutineTexts = {
     },
     repair: {
       title: 'Repair',
-      note: 'Start at the top. Type each command only on the server that its line names. A server has failed unless `zk_ask` answers yes. It has also failed if `zk_last` answers no. If you cannot complete a line, take the last branch.',
+      note: 'Start at the top. Type each command only on the server that its line names. A server has failed unless `zk_ask` answers yes. It has also failed if `zk_last` answers no. If you cannot complete a line, take the last branch, which leads to `muster runbook zookeeper-rare-repairs`.',
     },
     verify: {
       title: 'Verify every server, the leader last',

@@ -22,7 +22,7 @@ export const chineseRoutine: RoutineTexts = {
     },
     repair: {
       title: '修复',
-      note: '从最上面开始。每条命令只在该行指明的服务器上输入。`zk_ask` 没有回答 yes，或 `zk_last` 回答 no 的服务器，就是故障服务器。如果某一行无法完成，请走最后一个分支。',
+      note: '从最上面开始。每条命令只在该行指明的服务器上输入。`zk_ask` 没有回答 yes，或 `zk_last` 回答 no 的服务器，就是故障服务器。如果某一行无法完成，请走最后一个分支，它通向 `muster runbook zookeeper-rare-repairs`。',
     },
     verify: {
       title: '验证每台服务器，领导者最后',
