@@ -83,7 +83,7 @@ export const sampleOutputs = {
     'Server 1: its last transaction is in service.',
     'Server 2: NOT IN SERVICE. The leader lacks its transaction 0x100000080/…',
     '  The copy /var/tmp/zk-copy-1798957500 on zk-2 has it.',
-    "Server 2: it serves, with the leader's 2740 znodes at zxid 0x1000023b8.",
+    "Server 2: it serves, with the leader's Node count of 2740 at zxid 0x1000023b8.",
     'NOT VERIFIED: see the servers above.',
   ],
   conf: ['maxClientCnxns=60', 'serverId=2'],

@@ -135,9 +135,8 @@ zkr_current_epoch() { tr -cd 0-9 2>/dev/null <"$data/version-2/currentEpoch" | g
 # Prints the zxid that the server has reported, unless that is only the start of an epoch.
 zkr_served_zxid() { zkr_print "$answer" | zkr_field Zxid | grep -vE '^0x0$|00000000$'; }
 
-# Sets description to the lines "Last:", "Damaged:" and "Unknown:", and the number of transactions. A start loads the
-# newest snapshot and the logs after it, so only those count. A log that has the end of an epoch can be missing without
-# a gap in the zxids. Only the comparison of the trees finds that.
+# Sets description to the lines "Last:", "New epoch:", "Damaged:" and "Unknown:", and the number of transactions. A start
+# loads the newest snapshot and the logs after it, so only those count.
 # shellcheck disable=SC2016 # The text is a program of awk.
 zkr_describe_data() {
   snapshot=$(zkr_snapshots | sed -n '$s/^ *//p')
@@ -154,6 +153,8 @@ zkr_describe_data() {
         if (!follows(zxid, reached, skipped))
           findings = findings (unread == "" ? "Damaged: the logs have" : "Unknown: the logs may have") \
             " a gap between " reached " and " zxid "\n"
+        else if (epoch_of(zxid) != epoch_of(reached) && !skipped && unread == "" && (reached != "0x0" || zxid != "0x100000001"))
+          findings = findings "New epoch: " zxid " follows " reached "\n"
         reached = zxid
       }
       if (key(zxid) >= key(last)) last = $0
@@ -181,6 +182,18 @@ zkr_describe_data() {
 }
 
 zkr_has_gap() { zkr_has '^(Damaged|Unknown): the logs (may )?have a gap' "$description"; }
+
+# A log with the end of an epoch can be missing without a gap in the zxids. This prints the zxids with which such a log
+# could begin: the next one in that epoch, and the first of up to ten epochs that the logs pass over.
+zkr_passed_zxids() {
+  zkr_print "$description" | grep '^New epoch: ' | while read -r _ _ later _ earlier; do
+    printf '0x%x\n' $((earlier + 1))
+    for step in 1 2 3 4 5 6 7 8 9 10; do
+      if [ $(((earlier >> 32) + step)) -lt $((later >> 32)) ]; then printf '0x%x00000001\n' $(((earlier >> 32) + step)); fi
+    done
+  done
+}
+
 zkr_last_ids() { zkr_print "$description" | awk '$1 == "Last:" { print $2 }'; }
 
 # Sets results to one line "RESULT ID REASON" for each ID, where RESULT is found, missing or unknown. A transaction is

@@ -154,5 +154,6 @@ zkr_identify() {
 }
 
 zkr_unidentified() {
-  echo "What answers at $2:$3 is not shown to be server $1 of this ensemble. If it has another client port, set PEERS."
+  echo "What answers at $2:$3 is not shown to be server $1 of this ensemble." \
+    'It may have just stopped. If it has another client port, set PEERS.'
 }

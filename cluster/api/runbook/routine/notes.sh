@@ -17,17 +17,22 @@ zkr_append() {
   }
 }
 
-# A note is the line "TIME ID [COPY]", or "TIME EVENT".
+# A note is the line "TIME ID [COPY]", or "TIME EVENT [ZXID]".
 zkr_note() {
   zkr_append notes "$(date +%s) $*" ||
     zkr_fail "No note can be written to $copies, and zk_check needs it. Set COPY to a folder with free space."
 }
 
-# zkr_note_description [COPY]. A server that has loaded logs with a gap keeps that tree until it is cleared, although
-# its next snapshot hides the gap.
+# A server that has loaded logs with a gap keeps that tree until it is cleared, although its next snapshot hides the gap.
+zkr_note_gaps() {
+  if zkr_has_gap; then zkr_note gap; fi
+  for passed in $(zkr_passed_zxids); do zkr_note passed "$passed"; done
+}
+
+# zkr_note_description [COPY]
 zkr_note_description() {
   for last in $(zkr_last_ids); do zkr_note "$last" "$@"; done
-  if zkr_has_gap; then zkr_note gap; fi
+  zkr_note_gaps
 }
 
 # Prints the notes of this outage, the oldest first: those of the three days before the newest one.

@@ -7,15 +7,17 @@ zkr_admin_port() {
 }
 
 # Prints "@report@SERVER@TIME@HOST@ADMIN_PORT@LOGS@" and then "ID=COPY@" for each note, as a valid name of a znode.
-# LOGS is "gap" or "-". A transaction without a copy of its own is in the next copy that was made.
+# LOGS is "gap", or "-" with a further "ZXID-" for each zxid that the logs have passed at the end of an epoch.
+# A transaction without a copy of its own is in the next copy that was made.
 zkr_report() {
   printf '@report@%s@%s@%s@%s@' "$id" "$(date +%s)" "$(uname -n | tr -c 'A-Za-z0-9.\n-' '?')" "$(zkr_admin_port)"
   zkr_notes | tr -c '\n -~' '?' | awk '
-    $2 == "gap" || $2 == "cleared" { hasGap = $2 == "gap" }
+    $2 == "gap" || $2 == "cleared" { hasGap = $2 == "gap"; passed = "" }
+    $2 == "passed" && !index(passed, $3 "-") { passed = passed $3 "-" }
     $2 ~ /^0x/ { name[++count] = $2; copy[count] = $0; sub(/^[^ ]* [^ ]* ?/, "", copy[count]) }
     $2 ~ /^0x/ && NF > 2 { copyOf[$2] = copy[count] }
     END {
-      printf "%s@", (hasGap ? "gap" : "-")
+      printf "%s@", (hasGap ? "gap" : "-" passed)
       for (i = count; i >= 1; i--) {
         if (copy[i] == "") copy[i] = (name[i] in copyOf) ? copyOf[name[i]] : later; else later = copy[i]
         sub(/@/, "~", name[i]); gsub(/[ @=,:~%\\"\047]/, "?", copy[i])
@@ -53,7 +55,7 @@ zk_check() (
   zkr_require_data
   zkr_require_ids "$@"
   zkr_describe_data
-  if zkr_has_gap; then zkr_note gap; fi
+  zkr_note_gaps
   report=$(zkr_report)
   if zkr_is_leader; then zkr_verify "$@"; fi
   peers=$(zkr_ask_peers)
@@ -99,6 +101,7 @@ zkr_verify() {
   exit
 }
 
+# shellcheck disable=SC2016 # The text is a program of awk.
 zkr_compare_with_notes() {
   # Each line is "SERVER HOST LOGS ID COPY". Each report also has one line without an ID.
   noted=$(zkr_print "$reports" | tr : / | awk -F @ '{
@@ -107,9 +110,16 @@ zkr_compare_with_notes() {
   }'
   for wanted; do echo "$(zkr_origin "$wanted" 1 | grep . || echo 0) - - $wanted"; done)
   # shellcheck disable=SC2046 # Each ID is one word.
-  zkr_search $(zkr_print "$noted" | awk 'NF > 3 && !seen[$4]++ { print $4 }')
-  { zkr_print "$results" | sed 's/^/RESULT /'; zkr_print "$servers" | sed 's/^/LISTED /'; zkr_print "$noted"; } | awk '
+  zkr_search $(zkr_print "$noted" | awk '{ gsub(/gap|-/, "\n", $3); print $3 "\n" $4 }' | awk 'NF && !seen[$1]++')
+  { zkr_print "$results" | sed 's/^/RESULT /'; zkr_print "$servers" | sed 's/^/LISTED /'; zkr_print "$noted"; } | zkr_awk '
     function add(server) { if (!(server in position)) { position[server] = ++total; order[total] = server } }
+    # Returns a zxid that the server has passed although it exists: the leader has it, or another server went further.
+    function missed(server, own, count, other) {
+      for (count = split(logs[server], own, "-") - 1; count > 1; count--) {
+        if (result[own[count]] == "found") return own[count]
+        for (other in passed) if (epoch_of(other) == epoch_of(own[count]) && key(other) > key(own[count])) return own[count]
+      }
+    }
     $1 == "RESULT" { result[$3] = $2; reason[$3] = $0; sub(/^[^ ]* [^ ]* [^ ]* /, "", reason[$3]); next }
     $1 == "LISTED" { if (NF > 1) add($2); next }
     { add($1); if ($2 != "-") { host[$1] = " on " $2; logs[$1] = $3 } }
@@ -123,6 +133,7 @@ zkr_compare_with_notes() {
       if (NF > 4) { folder = $5; sub(/.*\//, "", folder); text[$1] = text[$1] "copy server-" $1 "/" folder "\n" }
     }
     END {
+      for (server in logs) for (i = split(logs[server], zxids, "-") - 1; i > 1; i--) passed[zxids[i]]
       for (i = 1; i <= total; i++) {
         server = order[i]
         if (server in text) printf "%s", text[server]
@@ -130,6 +141,8 @@ zkr_compare_with_notes() {
         else if (server in host) print "unknown Server " server ": UNKNOWN. Steps 1 and 2 have left no note there."
         else print "unknown Server " server ": UNKNOWN. Run zk_check there, and then here again."
         if (logs[server] == "gap") print "unknown Server " server ": UNKNOWN. Its logs had a gap or may have had one, and it was not cleared since."
+        else if (missed(server) != "")
+          print "unknown Server " server ": UNKNOWN. Its logs lacked the end of an epoch from " missed(server) ", and it was not cleared since."
       }
     }'
 }
@@ -155,9 +168,9 @@ zkr_compare_counts() {
     own=$(zkr_tree_of "$address" "$port") other=$(zkr_tree_of "$2" "$3")
     if [ -z "$own" ] || [ -z "$other" ]; then echo "unknown Server $1: UNKNOWN. It or the leader has stopped answering." && return; fi
     if [ "${own% *}" != "${other% *}" ]; then sleep 0.05 && continue; fi
-    if [ "$own" = "$other" ]; then echo "yes Server $1: it serves, with the leader's ${own#* } znodes at zxid ${own% *}." && return; fi
+    if [ "$own" = "$other" ]; then echo "yes Server $1: it serves, with the leader's Node count of ${own#* } at zxid ${own% *}." && return; fi
     if [ $((differences += 1)) -ge 2 ]; then
-      echo "no Server $1: ITS TREE DIFFERS. At zxid ${own% *}, it has ${other#* } znodes, and the leader has ${own#* }." && return
+      echo "no Server $1: ITS TREE DIFFERS. At zxid ${own% *}, its Node count is ${other#* }, and the leader's is ${own#* }." && return
     fi
   done
   echo "unknown Server $1: UNKNOWN. It serves, but was never seen at the leader's zxid, because clients write too fast or it lags."

@@ -188,7 +188,7 @@ describe('zk_check', options, () => {
     const cases: readonly [Partial<StandIn>, RegExp][] = [
       [{}, /^Verified: .*same number of znodes.*no digest mismatch: 1\./ms],
       [{ mode: 'not serving' }, /Server 1: NOT SERVING.*^NOT VERIFIED/ms],
-      [{ znodes: 4 }, /it has 4 znodes, and the leader has 5.*^NOT VERIFIED/ms],
+      [{ znodes: 4 }, /its Node count is 4, and the leader's is 5.*^NOT VERIFIED/ms],
       [{ hasOtherTree: true }, /digest is not the leader's.*^NOT VERIFIED/ms],
       [{ runningId: 2 }, /not shown to be server 1.*^UNKNOWN/ms],
     ];
@@ -209,6 +209,20 @@ describe('zk_check', options, () => {
     const [, , leader] = await beforeVerdict();
     leader.history.isBusy = true;
     expect((await leader.run('zk_check')).output).toMatch(/never seen at the leader's zxid.*^UNKNOWN/ms);
+  });
+
+  it.each([
+    ['no server', [], /^Verified/m],
+    ['a follower', [1], /^Server 1: UNKNOWN. Its logs lacked the end of an epoch from 0x3,.*^UNKNOWN/ms],
+    ['the leader', [3], /^Server 3: UNKNOWN. Its logs lacked the end of an epoch from 0x3,.*^UNKNOWN/ms],
+  ])('notices without a digest that %s lacks the last log of an epoch', async (_, lacking, verdict) => {
+    const [, , leader] = await beforeVerdict((servers) => {
+      for (const server of servers) {
+        server.writeLog([1, 2], 0);
+        if (!lacking.some((id) => id === server.runningId)) server.writeLog([3, 4], 0);
+      }
+    });
+    expect((await leader.run('zk_check')).output).toMatch(verdict);
   });
 
   it('names a write that all servers have lost, and a gap that is no longer visible', async () => {

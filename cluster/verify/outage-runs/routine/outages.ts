@@ -40,19 +40,41 @@ const damageFollower =
     await sleep(3_000);
   };
 
-/** Deletes the follower's log with the middle one of many writes, and the snapshots that have that write. */
-async function makeGap(scene: Scene, write: 'create' | 'change'): Promise<void> {
-  const { servers, application, follower } = scene;
-  const value = (await application[write](severalLogs))[severalLogs / 2] ?? '';
-  await application.createUnusual();
-  await crash(scene, follower);
-  const zxidOf = (path: string) => Number(`0x${path.split('.').at(-1)}`);
+const zxidOf = (path: string) => Number(`0x${path.split('.').at(-1)}`);
+
+/** Deletes logs of the follower, of which the first has the value, and the snapshots that have it. */
+function removeFrom(
+  { servers, follower }: Scene,
+  value: string,
+  logsFrom: (first: string) => string[],
+): void {
   const log = servers.files(follower, 'log').find((path) => readFileSync(path).includes(value));
   if (log === undefined) throw new Error('The follower has not logged the write');
   // A snapshot can have writes that follow the zxid in its name, so the one at the start of the log is deleted too.
   const snapshots = servers.files(follower, 'snapshot').filter((path) => zxidOf(path) >= zxidOf(log) - 1);
-  for (const path of [log, ...snapshots]) rmSync(path);
+  for (const path of [...logsFrom(log), ...snapshots]) rmSync(path);
   servers.damaged.add(follower);
+}
+
+/** Deletes the follower's log with the middle one of many writes. */
+async function makeGap(scene: Scene, write: 'create' | 'change'): Promise<void> {
+  const { application, follower } = scene;
+  const value = (await application[write](severalLogs))[severalLogs / 2] ?? '';
+  await application.createUnusual();
+  await crash(scene, follower);
+  removeFrom(scene, value, (log) => [log]);
+}
+
+/** Deletes the follower's logs with the last changes of an epoch, which leaves no gap in its zxids. */
+async function loseEndOfEpoch(scene: Scene): Promise<void> {
+  const { servers, application, follower } = scene;
+  const value = (await application.change(severalLogs))[severalLogs / 2] ?? '';
+  await powerCut(scene);
+  const logs = servers.files(follower, 'log');
+  await servers.form(...servers.voters);
+  await application.createUnusual();
+  await crash(scene, follower);
+  removeFrom(scene, value, (first) => logs.filter((path) => zxidOf(path) >= zxidOf(first)));
 }
 
 const startOnGap =
@@ -74,7 +96,7 @@ export const outages: Readonly<Record<OutageName, Outage>> = {
     await application.create(2 * severalLogs);
     for (const id of servers.voters) if (id !== follower) purge(servers, id);
   },
-  gap: (scene) => makeGap(scene, 'create'),
+  gap: (scene) => (scene.random.chance(0.5) ? loseEndOfEpoch(scene) : makeGap(scene, 'create')),
   startedOnGap: startOnGap('create'),
   outdatedValues: startOnGap('change'),
   async powerCut(scene) {

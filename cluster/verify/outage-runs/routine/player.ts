@@ -29,6 +29,7 @@ export class Player extends RoutineOperator<RootShell> {
   readonly #oracle: Oracle;
   /** The follower that exits after its next `zk_check`. */
   #exiting: number | null;
+  #hasBegunAgain = false;
 
   constructor(servers: Servers, oracle: Oracle, exiting: number | null) {
     const shells = servers.reachable.map((id) => new RootShell(servers.at(id), servers, oracle));
@@ -66,7 +67,8 @@ export class Player extends RoutineOperator<RootShell> {
     if (name === 'verify' && this.leaf?.leaf === 'compare' && this.rare !== 'staleQuorum')
       return this.#recover();
     await super.step(name);
-    if (name === 'repair') this.path.unshift(this.leaf?.leaf ?? '');
+    if (name === 'repair')
+      this.path.splice(this.#hasBegunAgain ? this.path.length : 0, 0, this.leaf?.leaf ?? '');
     if (name === 'verify') await this.#followVerdict();
   }
 
@@ -81,6 +83,7 @@ export class Player extends RoutineOperator<RootShell> {
       const kinds = new Set(reasons.map((reason) => reason.replace(/0x[\w/]+/g, 'ZXID')));
       this.#oracle.remarks.add(`${verdict} although healthy: ${[...kinds].join(' ')}`);
     }
+    if (output.includes('begin again at step 1') && (await this.#beginsAgain())) return this.follow();
     const leader = this.shells.find(({ server }) => output.startsWith(`Server ${server.id} `));
     if (leader?.assignRequested(output)) return this.step('verify');
     if (leader !== undefined && output.includes('muster recover --from')) {
@@ -89,6 +92,14 @@ export class Player extends RoutineOperator<RootShell> {
       if ((await this.#oracle.findFault(this.#servers.reachable)) === null) return;
     }
     await this.#recover();
+  }
+
+  /** For a server that is down, the operator repeats the page once. */
+  async #beginsAgain(): Promise<boolean> {
+    if (this.#hasBegunAgain || this.#servers.settings.prefersMuster) return false;
+    const answers = await Promise.all(this.shells.map((shell) => shell.type('ask')));
+    this.#hasBegunAgain = answers.some((answer) => /^No process/m.test(answer));
+    return this.#hasBegunAgain;
   }
 
   /** Fetches the newest copy that each server has completed, and returns Muster's comparison. */
@@ -126,6 +137,12 @@ export class Player extends RoutineOperator<RootShell> {
       if (isSuccess || (length < all.length && stdout.includes(`is up on ${length} of ${all.length} `)))
         return;
       const next: string | undefined = /\n {2}(muster recover .*)$/.exec(stdout.trim())?.[1];
+      // Kafka's script would stop every server of a shared host, so Muster leaves that stop to the operator.
+      const [, stopped] = /^Stop zk-1-(\d) with whatever started it/m.exec(stdout) ?? [];
+      if (stopped !== undefined) {
+        await this.shells.find(({ server }) => server.id === Number(stopped))?.type('stop');
+        continue;
+      }
       const givesUpLiveHost = length === all.length && next?.includes('--without');
       command = next === command || givesUpLiveHost ? undefined : next;
     }

@@ -42,6 +42,8 @@ export function routineSettings(seed: number) {
     seed,
     layout,
     outage,
+    /** If a server is down in step 4, the operator runs `muster recover` instead of beginning again. */
+    prefersMuster: Math.floor(seed / outageNames.length) % 2 === 1,
     release: layout === 'debian' ? '3.8.0-debian' : release,
     voters: random.chance(0.15) && outage !== 'staleQuorum' ? 5 : 3,
     shell: pick(random, ['bash', 'sh']),

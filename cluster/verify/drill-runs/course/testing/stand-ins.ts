@@ -61,13 +61,11 @@ export class StandIn {
     return this.#process !== undefined;
   }
 
-  /** Writes a log whose transactions have these counters in epoch 1. */
-  writeLog(counters: readonly number[]): void {
-    const text = counters.map((counter) => record(firstZxid + counter, "delete '/a")).join('');
-    writeFileSync(
-      join(this.folder, 'data/version-2', `log.${(firstZxid + (counters[0] ?? 0)).toString(16)}`),
-      text,
-    );
+  /** Writes a log whose transactions have these counters. */
+  writeLog(counters: readonly number[], epoch = 1): void {
+    const zxids = counters.map((counter) => epoch * firstZxid + counter);
+    const text = zxids.map((zxid) => record(zxid, "delete '/a")).join('');
+    writeFileSync(join(this.folder, 'data/version-2', `log.${zxids[0]?.toString(16)}`), text);
   }
 
   async start(): Promise<void> {
