@@ -149,7 +149,11 @@ export class CommandOperator {
       const { outcome, messages, summary, confirm, choices } = result.data;
       const reason = [...(outcome === 'blocked' ? summary : []), ...messages].join(' ');
       if (outcome === 'verified') return { kind: code === 0 ? 'done' : 'stuck', reason };
-      if (confirm !== null && confirms) {
+      const unloaded = /Stop ((?:zk-\d,? )+)now, because/.exec(reason)?.[1]?.match(/\d/g);
+      if (unloaded) {
+        await this.#hosts.kill(...unloaded.map(Number));
+        this.byHand.push('stopped the servers');
+      } else if (confirm !== null && confirms) {
         confirmed.push(choices?.find(({ kind }) => kind === this.#behaviour.chooses)?.id ?? confirm);
         this.byHand.push('confirmed');
       } else if (outcome !== 'waiting' || !this.#follow(reason))
