@@ -200,7 +200,7 @@ zkr_last_ids() { zkr_print "$description" | awk '$1 == "Last:" { print $2 }'; }
 # missing only if the logs have another in its place, pass it without a gap, or end before it.
 #
 # A server keeps its logs when a leader replaces its tree with a snapshot. A logged transaction therefore counts only
-# if each later snapshot is the server's own, which the logs show by containing its zxid.
+# if each later snapshot is the server's own: the logs contain its zxid, or the server is the leader of its epoch.
 # shellcheck disable=SC2016 # The text is a program of awk.
 zkr_search() {
   oldest=$(zkr_print "$@" | zkr_awk '/^0x/ && !/^0x0@/ && (!n++ || key($1) < key(oldest)) { oldest = $1 } END { print oldest }')
@@ -214,7 +214,12 @@ zkr_search() {
     }
     /^NO_TOOL/ { print; next }
     /^Unknown/ || $2 == "CRC" { isUnread = isInterrupted = 1; next }
-    $1 == "SNAPSHOT" { received[key($2)] = snapshots[key($2)] = $2; if (key($2) > newest) newest = key($2); next }
+    $1 == "SNAPSHOT" {
+      snapshots[key($2)]
+      if (mode != "leader" || epoch_of($2) != sprintf("%9x", epoch)) received[key($2)] = $2
+      if (key($2) > newest) newest = key($2)
+      next
+    }
     {
       current = key($1); delete received[current]; epochs[epoch_of($1)]
       if (current > newest) newest = current
@@ -253,7 +258,7 @@ zkr_search() {
         }
         print result, id[i], reason
       }
-    }' -v ids="$*" -v epoch="$(zkr_current_epoch)" -v served="$(zkr_served_zxid)")
+    }' -v ids="$*" -v mode="$mode" -v epoch="$(zkr_current_epoch)" -v served="$(zkr_served_zxid)")
   zkr_fail_without_tool "$results"
   [ "$(zkr_print "$results" | grep -cE '^(found|missing|unknown) ')" -eq $# ] || zkr_fail 'awk has failed, so nothing was compared.'
 }

@@ -96,6 +96,18 @@ describe('zk_hold', options, () => {
   });
 });
 
+describe('zk_find', options, () => {
+  it.each([
+    ['yes', 'its own epoch', 2],
+    ['unknown', 'an earlier epoch, in which it may have received one', 3],
+  ])('answers %s if the leader has a snapshot from the start of %s', async (answer, _, currentEpoch) => {
+    const [, , leader] = await startStandIns();
+    writeFileSync(join(leader.folder, 'data/version-2/snapshot.200000000'), '/');
+    writeFileSync(join(leader.folder, 'data/version-2/currentEpoch'), String(currentEpoch));
+    expect((await leader.run('zk_find 0x100000002/0x7/0x1@1/1/0')).output).toContain(`Answer: ${answer}`);
+  });
+});
+
 describe('zk_start', options, () => {
   it('starts a server on logs with a gap only with --force, and copies them even then', async () => {
     const [first] = await startStandIns();
