@@ -139,12 +139,13 @@ zkr_compare_with_notes() {
         if (server in text) printf "%s", text[server]
         else if (notes[server]) print "yes Server " server ": its last transaction is in service."
         else if (server in host) print "unknown Server " server ": UNKNOWN. Steps 1 and 2 have left no note there."
+        else if (unread) print "unknown Server " server ": UNKNOWN. Its notes arrive in the log of the leader, which cannot be read to its end."
         else print "unknown Server " server ": UNKNOWN. Run zk_check there, and then here again."
         if (logs[server] == "gap") print "unknown Server " server ": UNKNOWN. Its logs had a gap or may have had one, and it was not cleared since."
         else if (missed(server) != "")
           print "unknown Server " server ": UNKNOWN. Its logs lacked the end of an epoch from " missed(server) ", and it was not cleared since."
       }
-    }'
+    }' -v unread="$(zkr_print "$description" | grep -c '^Unknown: .* cannot read')"
 }
 
 # zkr_digest_mismatches ID HOST PORT. From release 3.6, a server compares the digest of its tree with the leader's at

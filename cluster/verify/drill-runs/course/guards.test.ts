@@ -237,6 +237,13 @@ describe('zk_check', options, () => {
     expect((await leader.run('zk_check')).output).toMatch(verdict);
   });
 
+  it('does not ask for the notes again if the leader cannot read its log', async () => {
+    const [, , leader] = await startStandIns();
+    const { output } = await leader.run('java() { return 1; }; zk_check');
+    expect(output).toMatch(/^Server 1: UNKNOWN. Its notes .* cannot be read.*^UNKNOWN/ms);
+    expect(output).not.toContain('Run zk_check there');
+  });
+
   it('names a write that all servers have lost, and a gap that is no longer visible', async () => {
     const [, , leader] = await beforeVerdict(async (servers) => {
       const [first, second] = servers;
