@@ -25,7 +25,7 @@ function protectQuorum(hosts: Hosts): void {
     };
 }
 
-/** If the operator has skipped a copy and the verdict asks for it, makes that copy and returns the next verdict. */
+/** Makes each copy that the verdict requests, and returns the verdict of a repeated step 4. */
 async function afterRequestedCopies(hosts: Hosts, verdict: string): Promise<string> {
   const requests = [...verdict.matchAll(/^Server (\d):.*\n.*\n +No copy of it is known. Run zk_copy/gm)];
   if (requests.length === 0) return verdict;
@@ -57,7 +57,9 @@ async function follow(name: OutageName, slip: Slip) {
   if (log !== undefined) appendFileSync(log, `RESULT ${result}\n${transcript}\n`);
   if (missing.size > 0) expect(verdict, transcript).toMatch(/NOT IN SERVICE|UNKNOWN/);
   if (missing.size > 0) expect(isVerified, transcript).toBe(false);
-  const named = (await afterRequestedCopies(hosts, verdict)).match(/(?<=The copy )\S+/g) ?? [];
+  const hasSkippedCopy = /^skipped\w+: (?:zk_)?copy\b/.test(operator.madeSlip ?? '');
+  const named =
+    (hasSkippedCopy ? await afterRequestedCopies(hosts, verdict) : verdict).match(/(?<=The copy )\S+/g) ?? [];
   for (const path of missing) await hosts.at(1).must(`grep -rqaF '<${path}>' /dev/null ${named.join(' ')}`);
   if (isVerified) for (const host of hosts.all) expect(await host.mode(), transcript).toBeDefined();
   return { hosts, operator, missing, isVerified, verdict, transcript };
