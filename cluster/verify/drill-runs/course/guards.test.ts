@@ -96,6 +96,14 @@ describe('zk_hold', options, () => {
   });
 });
 
+it('notes where a missing log could begin if the logs skip whole epochs', options, async () => {
+  const [first] = await startStandIns();
+  await first.crash();
+  first.writeLog([1], 4);
+  const { output } = await first.run('zk_last; cat zk-notes-*/notes');
+  expect(output.match(/(?<= passed )\w+/g)).toEqual(['0x100000004', '0x200000001', '0x300000001']);
+});
+
 describe('zk_find', options, () => {
   it.each([
     ['yes', 'its own epoch', 2],
@@ -235,6 +243,17 @@ describe('zk_check', options, () => {
       }
     });
     expect((await leader.run('zk_check')).output).toMatch(verdict);
+  });
+
+  it('finds the lost end of an epoch in logs that precede the snapshot of the leader', async () => {
+    const [, , leader] = await beforeVerdict((servers) => {
+      for (const server of servers) server.writeLog([1, 2], 0);
+      servers[2].writeLog([3, 4], 0);
+      writeFileSync(join(servers[2].folder, 'data/version-2/snapshot.100000001'), '/');
+    });
+    expect((await leader.run('zk_check')).output).toMatch(
+      /^Server 1: UNKNOWN. Its logs lacked.*^Server 2: UNKNOWN. Its logs lacked.*^UNKNOWN/ms,
+    );
   });
 
   it('does not ask for the notes again if the leader cannot read its log', async () => {
