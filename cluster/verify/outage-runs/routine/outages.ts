@@ -65,7 +65,7 @@ async function makeGap(scene: Scene, write: 'create' | 'change'): Promise<void> 
   removeFrom(scene, value, (log) => [log]);
 }
 
-/** Deletes the follower's logs with the last changes of an epoch, which leaves no gap in its zxids. */
+/** Deletes the follower's last logs of an epoch. The remaining zxids show no gap. */
 async function loseEndOfEpoch(scene: Scene): Promise<void> {
   const { servers, application, follower } = scene;
   const value = (await application.change(severalLogs))[severalLogs / 2] ?? '';

@@ -54,7 +54,7 @@ export interface Site {
   readonly config: string | undefined;
   /** The paths through which it was started, with their links. `home` and `config` are the targets of those. */
   readonly startPaths?: { readonly [Kind in 'script' | 'config' | 'folder']: string | undefined } | undefined;
-  /** Takes the place of the distribution's script, and runs as root. */
+  /** The init script that starts and stops the server instead of `zkServer.sh`. It runs as root. */
   readonly initScript?: string | undefined;
   readonly dataDir: string | undefined;
   readonly dataLogDir: string | undefined;

@@ -150,7 +150,10 @@ function scriptWords(script: string, verb: string, config = ''): readonly string
   return /^\/(?:usr\/share|etc\/init\.d)\//.test(script) ? [script, verb] : [script, verb, config];
 }
 
-/** Muster runs an init script as root, and any other with the user's login profile if that gives more of the running command. */
+/**
+ * An init script runs as root. Any other script runs as the server's user, with the login profile if the resulting
+ * command is closer to that of the running process.
+ */
 function fromScript(script: string, context: StartContext): FollowedStart {
   const { running, files } = context;
   const { collected, user } = running;

@@ -101,7 +101,7 @@ function onHost(site: Site): Supervisor {
   };
 }
 
-/** Follows a stop script, which can leave the process running. */
+/** Ends the process if the stop script has left it running. */
 function endProcess(site: Site): readonly string[] {
   const { isSameProcess, isRunning } = onHost(site);
   const kill = (signal: string) => (isSameProcess ? `! ${isSameProcess} || kill ${signal}${site.pid}` : ':');
