@@ -9,7 +9,7 @@ import { type InstanceOptions, withInstance, withInstanceOptions } from '../shar
 import { withTargetOptions } from '../shared/instance-connection.ts';
 import { integerParser, parseDuration, parseZxid } from '../shared/option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from '../shared/outcome.ts';
-import { type Output, withOutput } from '../shared/streams.ts';
+import { type Output, withOutput, withReplaceOption } from '../shared/streams.ts';
 import { withTreeOptions } from '../shared/tree-job.ts';
 import { backupTable, backupText, scheduleText } from './backup-text.ts';
 import { compareBackups, verifyBackups } from './check-backups.ts';
@@ -82,6 +82,7 @@ const withClusterOptions = (command: Command): Command =>
 /** Also rejects the options of the other kind of cluster. */
 function isRemote(command: Command): boolean {
   const { connection, data, to } = command.opts();
+  requireOption(command, 'to', ['replace']);
   const hasServers = command.args.length > 0 || connection !== undefined;
   if (!hasServers) requireOption(command, 'connection', ['folder', 'keep', 'sudo'], ' without servers');
   else if (data !== undefined) command.error('--data applies only to a local ensemble');
@@ -91,7 +92,7 @@ function isRemote(command: Command): boolean {
 
 function addTakeAndList(backup: Command): void {
   const remote = () => import('./remote-backups.ts');
-  withClusterOptions(backup.command('take'))
+  withReplaceOption(withClusterOptions(backup.command('take')))
     .description('take and verify a backup that includes all acknowledged writes')
     .option('--to <file>', 'also write a copy to this file, or - for standard output')
     .option('--folder <folder>', "with servers: where to write it (default: in Muster's home)", (folder) =>
@@ -117,8 +118,8 @@ function addTakeAndList(backup: Command): void {
 
 const takeHelp = `
 With servers, reads the newest snapshot and logs of one of them, a follower if possible. Otherwise it
-backs up the local ensemble, to backups/ in its data folder. A backup is a gzipped ZooKeeper snapshot:
-an Apache ZooKeeper server can start from it if it is renamed to snapshot.ZXID.gz.
+backs up the local ensemble, to backups/ in its data folder. A backup is a gzipped ZooKeeper snapshot.
+\`muster recover --from BACKUP --out FOLDER\` turns it into a data directory for Apache ZooKeeper.
 Exit code 1 if it may lack writes. The backup is then kept and marked as incomplete.
 
 Examples:
@@ -136,7 +137,7 @@ Example:
 function take(options: InstanceOptions & { readonly to?: string }): Promise<void> {
   const run = (output: Output | null) =>
     withInstance(options, async ({ send }) => {
-      const backup = await send('backup.take', { to: output?.file ?? null, replace: true });
+      const backup = await send('backup.take', { to: output?.file ?? null, replace: output?.replace });
       if (!backup.ok) return backup;
       if (backup.value.incomplete !== undefined) process.exitCode = exitCodes.refused;
       const result = { human: backupText(backup.value), json: { backup: backup.value } };

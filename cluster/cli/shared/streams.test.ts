@@ -8,11 +8,19 @@ import { checkOutputFile } from '#features/shared/tree-files/output-file.ts';
 import { withOutput } from './streams.ts';
 
 const write = (name: string) =>
-  withOutput(name, {}, async ({ file, finish }) => {
-    expect(await checkOutputFile({ file, replace: true }, [])).toMatchObject({ ok: true });
+  withOutput(name, { replace: true }, async ({ file, replace, finish }) => {
+    expect(await checkOutputFile({ file, replace }, [])).toMatchObject({ ok: true });
     writeFileSync(file, 'new');
     expect(await finish({ human: '', json: {} })).toMatchObject({ ok: true });
   });
+
+it('refuses an existing file without --replace', async () => {
+  let checked: unknown;
+  await withOutput(join(writeEvidence({ file: 'old' }), 'file'), {}, async (output) => {
+    checked = await checkOutputFile(output, []);
+  });
+  expect(checked).toMatchObject({ error: { facts: { reason: 'fileExists' } } });
+});
 
 describe('an output', { tags: ['posix'] }, () => {
   it('reaches the reader of a pipe, which a job refuses to replace', async () => {

@@ -2,6 +2,7 @@
 import { createReadStream, createWriteStream, fstatSync, mkdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import type { Command } from 'commander';
 import { fail, ok, type Result } from '#base/result.ts';
 import { withTemporaryFolder } from '#control/jobs/temporary-folder.ts';
 import { errorText } from '#i18n/error.ts';
@@ -22,9 +23,14 @@ export interface Output {
   readonly name: string;
   /** The absolute path to write. For a stream, it is a temporary file. */
   readonly file: string;
+  /** Whether an existing file may be replaced. */
+  readonly replace: boolean;
   /** Sends a complete `file` to the stream, if there is one, and then prints the command's result. */
   finish(result: Parameters<typeof printResult>[1]): Promise<Result<null, CliFailure>>;
 }
+
+export const withReplaceOption = (command: Command): Command =>
+  command.option('--replace', 'replace the output file if it exists');
 
 /** Null if nothing can be reached under this name. The operation that uses the name reports why. */
 function statOrNull(target: string | 1) {
@@ -64,7 +70,7 @@ async function copyToStandardOutput(file: string): Promise<void> {
 /** `-` is standard output. A pipe or a character device is written to, and a link is followed. */
 export async function withOutput(
   name: string,
-  options: FormatOptions,
+  options: FormatOptions & { readonly replace?: true },
   action: (output: Output) => Promise<void>,
 ): Promise<void> {
   const format = formatOf(options);
@@ -90,7 +96,9 @@ export async function withOutput(
     else printResult(format, result);
     return ok(null);
   };
-  const write = (file: string) => action({ name: shownName, file, finish: (result) => finish(file, result) });
+  const replace = options.replace === true;
+  const write = (file: string) =>
+    action({ name: shownName, file, replace, finish: (result) => finish(file, result) });
   if (isStream) return withTemporaryFile(name, write);
   return write(stats === null ? resolve(name) : realpathSync(name));
 }

@@ -81,7 +81,7 @@ export const backupErrors = defineErrors('backup', {
     code: 'refused',
     reason: 'fileExists',
     what: '{file} already exists.',
-    todo: 'Choose another path, or choose to replace the file.',
+    todo: 'Choose another path. To replace the file, pass --replace on the command line.',
   },
   notFound: {
     code: 'refused',

@@ -72,7 +72,10 @@ export const backup: Translation<typeof backupMessages> & ErrorTranslation<typeo
   zkuiDuplicatePath: '{path} 出现了两次',
   zkuiTooManyParents: '这些路径隐含的父节点过多；请拆分文件',
 
-  fileExists: { what: '{file} 已存在。', todo: '请选择其他路径，或选择替换该文件。' },
+  fileExists: {
+    what: '{file} 已存在。',
+    todo: '请选择其他路径。如需替换该文件，请在命令行中加上 --replace。',
+  },
   notFound: {
     what: '没有备份 {backup}。',
     todo: '`muster backup list` 会列出现有备份；其他文件请用路径指定。',

@@ -202,13 +202,12 @@ describe('a file', () => {
     expect(readFileSync(file)).toEqual(readFileSync(join(dataFolder, 'backups', backup)));
   });
 
-  it.each(['export /', 'export --connection prod /', 'backup take --to'])(
-    'is replaced by "%s"',
-    async (line) => {
-      await succeed(...line.split(' '), file);
-      expect(readFileSync(file, 'utf8')).not.toBe('notes');
-    },
-  );
+  it.each(['backup take --to'])('is replaced by "%s" only with --replace', async (line) => {
+    expect(await refusalOf(...line.split(' '), file)).toBe('fileExists');
+    expect(readFileSync(file, 'utf8')).toBe('notes');
+    await succeed(...line.split(' '), file, '--replace');
+    expect(readFileSync(file, 'utf8')).not.toBe('notes');
+  });
 
   it('is never replaced by an export that reads it', async () => {
     const backup = join(home, 'copy.gz');
@@ -259,7 +258,7 @@ it.each([
   ['/subtree', '/subtree'],
   ['/', '/whole'],
 ])('restores %s only with its plan, after a backup', async (root, path) => {
-  const file = join(home, 'restore.gz');
+  const file = join(home, `restore-${path.slice(1)}.gz`);
   await create(path);
   await succeed('backup', 'take', '--to', file);
   await succeed('set', path, 'new');
