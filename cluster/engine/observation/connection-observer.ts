@@ -21,7 +21,7 @@ import { readWatchEvent } from '#engine/store/wire/watch-event.ts';
 import { ClientLabel } from './client-label.ts';
 import { FrameScanner } from './frame-scanner.ts';
 import { type PendingRequest, PendingRequests } from './pending-requests.ts';
-import { type TracedRequest, traceRequest } from './traced-requests.ts';
+import { countOverlaps, type TracedRequest, traceRequest } from './traced-requests.ts';
 import { type ConnectionReport, notableWaitMs, type WaitStart } from './traffic-report.ts';
 import { WatchedPaths } from './watched-paths.ts';
 import { recordWrite, replyHeaderBytes } from './write-packets.ts';
@@ -94,6 +94,8 @@ const slowHandshakeMs = 500;
 const requestBytesMax = 16 * 1024 * 1024;
 const replyBytesMax = 1024 * 1024;
 const tracedPerReportMax = 50_000;
+/** A traced request is compared with this many of the unanswered requests that follow it. */
+const overlapsMax = 4;
 
 export class ConnectionObserver {
   gate: ReplyGate | null = null;
@@ -314,7 +316,9 @@ export class ConnectionObserver {
     const { requests } = this.#unreported;
     if (!gate.withholds({ answered, writtenPaths })) {
       if (traced === null) return false;
-      if (requests.length < tracedPerReportMax) requests.push(traced);
+      const overlaps = countOverlaps(packetOf(request), packetsAfter(request));
+      if (requests.length < tracedPerReportMax)
+        requests.push(overlaps > 0 ? { ...traced, overlaps } : traced);
       this.#host.defer(this);
       return false;
     }
@@ -363,6 +367,8 @@ export class ConnectionObserver {
 }
 
 const packetOf = ({ bytes, start, end }: PendingRequest): Uint8Array => bytes.subarray(start, end);
+const packetsAfter = ({ next }: PendingRequest, count = overlapsMax): readonly Uint8Array[] =>
+  next === null || count === 0 ? [] : [packetOf(next), ...packetsAfter(next, count - 1)];
 const fieldOf = ({ bytes, start }: PendingRequest): Field => ({ bytes, at: start });
 const errorOf = ({ bytes, at }: Field): number => int32At(bytes, at + replyHeaderBytes - 4);
 

@@ -50,6 +50,8 @@ export interface TracedRequest {
   readonly checksum: number;
   /** The error in the header of the reply. */
   readonly error?: ZkError;
+  /** The number of equal requests that the session has sent before it got this reply. It is absent if there is none. */
+  readonly overlaps?: number;
 }
 
 const errorNames = new Map<number, ZkError>(
@@ -69,6 +71,15 @@ export function traceRequest(requestFrame: Uint8Array, reply: Uint8Array): Trace
     return { ...described, outcome, checksum: 0, ...(error !== undefined && { error }) };
   const path = new ByteReader(reply.subarray(replyHeaderBytes)).readString() ?? described.path;
   return { kind: described.kind, path, outcome, checksum: crc32c(request.data ?? new Uint8Array()) };
+}
+
+/** The number of the `later` frames that have the same kind and path as the first one. */
+export function countOverlaps(frame: Uint8Array, later: readonly Uint8Array[]): number {
+  const [first, ...others] = (later.length === 0 ? [] : [frame, ...later]).map((it) => {
+    const decoded = decodeRequest(it);
+    return decoded.ok ? describe(decoded.value.request) : null;
+  });
+  return others.filter((it) => it !== null && it.kind === first?.kind && it.path === first.path).length;
 }
 
 function outcomeOf(kind: RequestKind, reply: Uint8Array): TracedRequest['outcome'] {

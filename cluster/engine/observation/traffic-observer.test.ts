@@ -271,6 +271,15 @@ it('reports each request of a traced connection, and loses the reply to the firs
   expect(connection.toClient(Uint8Array.of(0))).toBe(0);
 });
 
+it('counts the equal requests that a traced connection has sent before it got a reply', () => {
+  const { connection, send, deliver, state } = connect();
+  connection.gate = { isTraced: true, withholds: () => false };
+  const xids = ['/a', '/b', '/a', '/a'].map((path) => send({ kind: 'exists', path, watch: false }));
+  for (const xid of xids)
+    deliver('toClient', encodeReply({ xid, zxid: zxid(1), response: { kind: 'error', error: 'noNode' } }));
+  expect(state()?.requests?.map(({ overlaps }) => overlaps)).toEqual([2, undefined, 1, undefined]);
+});
+
 it('reports a timeout that was not granted, and no connection with which Muster renews a session', () => {
   expect(connect({ timeoutMs: 30_000 }).state()).toMatchObject({
     timeoutMs: 4_000,

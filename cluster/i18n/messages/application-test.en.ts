@@ -28,6 +28,7 @@ export const applicationTestMessages = defineMessages('applicationTest', {
   finished: 'exit code 0',
   probePassed: 'a successful probe',
   invariantHeld: { one: 'an invariant that held in 1 run', other: 'an invariant that held in {count} runs' },
+  reactions: { one: 'the requests after 1 watch event', other: 'the requests after {count} watch events' },
   observed: 'Observed: {items}.',
   cameBack: 'As in the control: {items}.',
   unlikeControl: '{item} ({usual} in the control)',
@@ -36,7 +37,23 @@ export const applicationTestMessages = defineMessages('applicationTest', {
   watchedOnDemand: 'The application set its missing watches during the probe.',
   restarted: { one: 'A process was restarted once.', other: 'The processes were restarted {count} times.' },
   refusedStart: 'Instance {instance} exited during its start, and was started once more.',
-  unusedWatches: 'Not compared, because the application ignored their creation: {paths}.',
+  slowLoops: 'Not compared: any loop that is so slow that it ran fewer than three times in these {duration}.',
+  rareRequests:
+    'Not compared: {requests}, which the application sent too rarely or too irregularly for a loop.',
+  randomLoops:
+    'Not decided with certainty: the rate of {requests}. The requests arrive at random, so two such loops can have the count of one.',
+  unpacedLoops:
+    'Not compared: the rate of {requests}, which depends on the load. A second such loop is found only if its requests overlap with those of the first.',
+  unusedWatches:
+    'Not compared: the watches on {paths}, because the application ignored the creation of these znodes.',
+  uncountedCallbacks: 'Not compared: the number of callbacks for the watches on {paths}.',
+  lostUnusedWatches:
+    'Not compared: the watches on {paths}, which are missing. In the control, the application ignored the creation of these znodes.',
+  droppedEntries:
+    'Not compared: the watches or ephemeral znodes on {paths}, which the application had before the fault and lacks now. Their number keeps growing in the control. Only a probe can show whether a cache serves stale entries.',
+  undecidedLoops: 'Not decided: the count of {requests} does not exclude a second loop.',
+  tooManyPaths:
+    'Not compared: the names of the paths and any further ephemeral znodes, because the sessions used {count} paths or more.',
   idleLikeControl: 'The application became idle, as it does without a fault.',
 
   missingRegistration: {
@@ -73,6 +90,14 @@ export const applicationTestMessages = defineMessages('applicationTest', {
     'The application has {found} ephemeral znodes where it had at most {usual} without a fault: {paths}.',
   extraRequests:
     'The application sent {request} {count} times in {duration}, and the control sends it {usual} times.',
+  overlaps:
+    'The application sent {request} {count} times in {duration} before it had the reply to the previous one. In the control, it always waits for that reply.',
+  extraReaction:
+    'After one event on {path}, the application sends {request} {count} times. The highest count in the control is {usual}.',
+  droppedWatches: {
+    one: 'The application has not set 1 watch from before the fault again: {paths}.',
+    other: 'The application has set none of {count} watches from before the fault again: {paths}.',
+  },
   keepsFailing:
     '{request} has failed {count} times in {duration} since the fault, with the result "{error}".',
   otherWatchKind: 'The {missing} on {path} is missing, and a {present} does not replace it.',
@@ -126,6 +151,10 @@ export const applicationTestMessages = defineMessages('applicationTest', {
   surplusAdvice:
     'A session that survives a reconnection keeps its ephemeral znodes. Create them only in a new session, or under the same name.',
   extraRequestsAdvice: 'Check whether the recovery starts this loop again while the earlier one still runs.',
+  extraReactionAdvice:
+    'Check whether the recovery adds a callback for this watch while the earlier one is still registered.',
+  droppedWatchesAdvice:
+    'The number of these watches keeps growing, so Muster cannot tell an emptied cache from one with stale entries. Give `muster test` a --probe that asks the application for these entries, or accept the finding.',
   failingLoopAdvice:
     'The loop continues, but its request keeps failing. After an error, read the state again that the request depends on, such as the version of the znode.',
   newErrorAdvice:
@@ -181,6 +210,7 @@ export const applicationTestMessages = defineMessages('applicationTest', {
   waitsForDuration: 'Observing the application without a fault for {duration}.',
   waitsForQuiet: 'Waiting until the application has done nothing new for {duration}.',
   waitsForRepetition: 'Waiting to see whether the application repeats a rare request.',
+  waitsForRate: 'Counting the requests of an irregular loop.',
   waitsForEvidence: 'Waiting for an ephemeral znode, a watch or a repeated request.',
   waitsForReaction: 'Waiting to see whether the application reacts to its watches.',
   waitsForFault: 'Waiting for the end of the fault.',

@@ -30,6 +30,7 @@ export const applicationTest: Translation<typeof applicationTestMessages> &
   finished: '退出码 0',
   probePassed: '探测成功',
   invariantHeld: '不变量在 {count} 次运行中均成立',
+  reactions: '{count} 个监视事件之后的请求',
   observed: '观察到：{items}。',
   cameBack: '与对照轮一致：{items}。',
   unlikeControl: '{item}（对照轮中为 {usual} 个）',
@@ -38,7 +39,19 @@ export const applicationTest: Translation<typeof applicationTestMessages> &
   watchedOnDemand: '应用在探测期间设置了缺少的监视。',
   restarted: '进程共重启了 {count} 次。',
   refusedStart: '实例 {instance} 在启动期间退出，已再启动一次。',
-  unusedWatches: '应用对以下 znode 的创建没有反应，因此不比较其监视：{paths}。',
+  slowLoops: '未比较：在这 {duration} 内运行不足三次的慢循环。',
+  rareRequests: '未比较：{requests}，因为应用发送它的次数过少或间隔过于不规则，不能视为循环。',
+  randomLoops:
+    '无法确切判定：{requests} 的速率。请求随机到达，因此两个此类循环的请求次数可能与一个循环相同。',
+  unpacedLoops:
+    '未比较：{requests} 的速率，因为它取决于负载。只有当第二个此类循环的请求与第一个的请求重叠时，才能发现它。',
+  unusedWatches: '未比较：{paths} 上的监视，因为应用对这些 znode 的创建没有反应。',
+  uncountedCallbacks: '未比较：{paths} 上的监视的回调数量。',
+  lostUnusedWatches: '未比较：{paths} 上缺少的监视。在对照轮中，应用对这些 znode 的创建没有反应。',
+  droppedEntries:
+    '未比较：{paths} 上的监视或临时 znode，应用在故障前拥有它们，现在已没有。它们的数量在对照轮中持续增长。只有探测才能表明缓存是否返回过时的条目。',
+  undecidedLoops: '无法判定：{requests} 的次数不能排除存在第二个循环。',
+  tooManyPaths: '未比较：路径的名称以及多出的临时 znode，因为会话使用的路径达到了 {count} 个。',
   idleLikeControl: '应用已转为空闲，与无故障时一致。',
 
   missingRegistration:
@@ -57,6 +70,10 @@ export const applicationTest: Translation<typeof applicationTestMessages> &
   duplicate: '会话 {session} 在 {path} 中重复创建了顺序 znode：{first} 和 {second}。',
   surplus: '应用现有 {found} 个临时 znode，而无故障时该处最多有 {usual} 个：{paths}。',
   extraRequests: '应用在 {duration} 内发送了 {count} 次{request}，而对照轮发送 {usual} 次。',
+  overlaps:
+    '应用在 {duration} 内有 {count} 次未等到上一个响应就再次发送了{request}。在对照轮中，它总是等待该响应。',
+  extraReaction: '{path} 上的一个事件之后，应用发送了 {count} 次{request}。对照轮中最多为 {usual} 次。',
+  droppedWatches: '故障前的 {count} 个监视均未被应用重新设置：{paths}。',
   keepsFailing: '故障之后，{request} 在 {duration} 内失败了 {count} 次，结果为“{error}”。',
   otherWatchKind: '缺少 {path} 上的{missing}，{present}不能代替它。',
   movedZnode: '应用拥有的临时 znode 是 {path}，而不是 {usual}。',
@@ -100,6 +117,9 @@ export const applicationTest: Translation<typeof applicationTestMessages> &
     '出错后，请先找到会话已创建的 znode，继续使用或将其删除，然后再创建新的。可在名称中加入唯一标识以便识别。',
   surplusAdvice: '会话在重连后若仍有效，其临时 znode 也会保留。请只在新会话中创建它们，或使用相同的名称。',
   extraRequestsAdvice: '请检查恢复过程是否在原有循环仍在运行时再次启动了该循环。',
+  extraReactionAdvice: '请检查恢复过程是否在原有回调仍然注册时为该监视再次添加了回调。',
+  droppedWatchesAdvice:
+    '这些监视的数量持续增长，因此 Muster 无法区分已清空的缓存和含有过时条目的缓存。请为 `muster test` 提供一个向应用请求这些条目的 --probe，或接受该发现。',
   failingLoopAdvice:
     '循环仍在继续，但其请求持续失败。出错后，请重新读取该请求所依赖的状态，例如 znode 的版本。',
   newErrorAdvice:
@@ -153,6 +173,7 @@ export const applicationTest: Translation<typeof applicationTestMessages> &
   waitsForDuration: '正在无故障状态下观察应用 {duration}。',
   waitsForQuiet: '正在等待应用连续 {duration} 没有新的行为。',
   waitsForRepetition: '正在确认应用是否会重复一个不常发送的请求。',
+  waitsForRate: '正在统计一个不规则循环的请求次数。',
   waitsForEvidence: '正在等待临时 znode、监视或重复的请求。',
   waitsForReaction: '正在确认应用是否对其监视作出反应。',
   waitsForFault: '正在等待故障结束。',

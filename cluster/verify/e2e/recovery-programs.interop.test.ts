@@ -22,7 +22,10 @@ function reasonsOf({ part, change }: NonNullable<Variant['mutation']>): readonly
   const lack = (
     { registration: 'registration', dataWatch: 'watcher', childWatch: 'watcher', loop: 'activity' } as const
   )[part];
-  if (change === 'doubled') return part === 'loop' ? ['extraRequests', 'error'] : ['duplicate'];
+  if (change === 'doubled')
+    return part === 'registration'
+      ? ['duplicate']
+      : ['extraRequests', ...(part === 'loop' ? (['error'] as const) : [])];
   return change === 'otherPath' ? ['otherPath', lack] : [lack];
 }
 
@@ -86,7 +89,9 @@ describe.skipIf(missing.length > 0)(
         const expiries = mutation.change === 'once' ? 2 : 1;
         expect(probed).toEqual({ broken: [mutation.part], expiries });
         expect(unpassed).toMatchObject([{ name: 'expire', status: 'failed' }]);
-        expect(String(unpassed[0]?.fault).includes('after the recovery')).toBe(expiries === 2);
+        // The callbacks are counted at the end of the round, and so after both expiries.
+        const isCallback = mutation.change === 'doubled' && mutation.part.endsWith('Watch');
+        expect(String(unpassed[0]?.fault).includes('after the recovery')).toBe(expiries === 2 || isCallback);
         expect(reasonsOf(mutation)).toContain(findings[0]?.kind);
         const isOwn = (path: string) => [path, parentPath(path)].includes(paths[mutation.part]);
         expect(findings.filter((finding) => !finding.paths.some(isOwn))).toEqual([]);

@@ -41,7 +41,11 @@ it('names the znode that a client has not created again, and saves the timeline'
     code: 1,
     isPassed: false,
     rounds: [
-      { name: 'control', status: 'passed', summary: 'Observed: 1 ephemeral znode.' },
+      {
+        name: 'control',
+        status: 'passed',
+        summary: expect.stringMatching(/^Observed: 1 ephemeral znode\. Not compared: any loop [^:]*$/),
+      },
       {
         name: 'expire',
         status: 'failed',

@@ -4,7 +4,6 @@ import type { Outcome } from '#api/errors.ts';
 import type { ClientTest, RoundResult } from '#api/faults/application-tests.ts';
 import { fail, ok } from '#base/result.ts';
 import type { BackgroundTasks } from '#control/supervisor/background-tasks.ts';
-import { joinText } from '#i18n/message.ts';
 import {
   applicationTestErrors,
   applicationTestMessages as messages,
@@ -17,9 +16,9 @@ import { faultText, notTested, runFaultRound, verdictOf } from './fault-round.ts
 import { Observation } from './observation.ts';
 import { onlyTracing } from './round-faults.ts';
 import { allowedTimeMs } from './round-options.ts';
+import { controlSummary } from './rules/coverage.ts';
 import { type Expectation, expectationOf, hasEvidence, noTrial } from './rules/expectation.ts';
 import { chooseRounds, controlName, type Round } from './rules/rounds.ts';
-import { tallyControl } from './rules/tally.ts';
 import type { TestEnsemble } from './test-ensemble.ts';
 import { connectedClient } from './tested-application.ts';
 
@@ -145,7 +144,7 @@ export class ClientTestService {
       );
       return null;
     }
-    const summary = messages.observed({ items: joinText(tallyControl(expectation), ', ') });
+    const summary = controlSummary(expectation, []);
     this.#finishRound({ status: 'passed', summary, findings: [] });
     return expectation;
   }

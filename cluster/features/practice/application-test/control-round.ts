@@ -14,6 +14,7 @@ import {
   type WatchTrial,
 } from './rules/expectation.ts';
 import { observationMs, slowLoopDueMs } from './rules/loops.ts';
+import { hasImpreciseRate } from './rules/rates.ts';
 import { exitFinding } from './rules/shortages.ts';
 import type { TestedApplication } from './tested-application.ts';
 
@@ -65,6 +66,7 @@ export async function observeControl(
   options.onConnected();
   const durationMinMs = options.durationMinMs(record.state.sessionTimeoutMs);
   const end = () => ({ atMs: clock.nowMs(), isFinished: application.hasEnded() });
+  let repetitionDueMs = 0;
   /** Returns null once the control is complete. */
   const awaited = (nowMs: number): DisplayText | null => {
     if (nowMs - connectedAtMs < durationMinMs)
@@ -74,7 +76,9 @@ export async function observeControl(
     const expectation = expectationOf(record, { ...end(), ...noTrial });
     if (nowMs - expectation.start.lastRequestAtMs < observationMs) return quiet;
     const startEndMs = connectedAtMs + expectation.start.durationMs;
-    if (nowMs < slowLoopDueMs(record, expectation.repeated, startEndMs)) return messages.waitsForRepetition;
+    repetitionDueMs = slowLoopDueMs(record, expectation.repeated, startEndMs);
+    if (nowMs < repetitionDueMs) return messages.waitsForRepetition;
+    if (hasImpreciseRate(expectation)) return messages.waitsForRate;
     return options.hasCheck || hasEvidence(expectation) ? null : messages.waitsForEvidence;
   };
   await observation.until(
@@ -83,6 +87,11 @@ export async function observeControl(
       return isOver() || observation.waitingFor === null;
     },
     Math.max(controlMaxMs, durationMinMs + 2 * observationMs),
+  );
+  // The repetition that would show a slow loop can be due after that limit.
+  await observation.until(
+    () => isOver() || awaited(clock.nowMs()) !== messages.waitsForRepetition,
+    repetitionDueMs - clock.nowMs(),
   );
   if (crashes().length > 0) return fail(crashes());
   const { problem } = observation;

@@ -100,6 +100,27 @@ describe('the control', () => {
     expect(await round(looping(), options)).toEqual(['extraRequests']);
   });
 
+  it('waits beyond its usual limit for the third request of a loop every 26 s', async () => {
+    const client = new SimulatedClient((it) => {
+      it.owns = ['/services/a'];
+      if (it.ageMs % 26_000 === 0) it.send({ kind: 'setData', path: '/beat' });
+    });
+    const { activities } = await control(client, { durationMinMs: () => 28_000 });
+    expect([...activities.values()]).toMatchObject([{ kind: 'setData', periodMs: 26_000 }]);
+  });
+
+  it('lasts longer for an irregular loop than for a regular one', async () => {
+    const durationOf = async (steps: readonly number[]) => {
+      const client = new SimulatedClient((it) => {
+        if (steps.includes((it.ageMs / 130) % 32)) it.send({ kind: 'setData', path: '/beat' });
+      });
+      await control(client, { durationMinMs: () => 20_000 });
+      return seconds(client.ageMs);
+    };
+    expect(await durationOf([0, 8, 16, 24])).toBe(20);
+    expect(await durationOf([0, 3, 6, 9])).toBeGreaterThan(45);
+  });
+
   it('fails without the signal of the start', async () => {
     const client = service(0);
     expect(await observe(client, { application: readyAt(client, 40_000) })).toMatchObject({

@@ -4,13 +4,12 @@ import type { RoundResult, TestFinding } from '#api/faults/application-tests.ts'
 import { assert } from '#base/assert.ts';
 import { type DisplayText, joinText, uniqueTexts } from '#i18n/message.ts';
 import { applicationTestMessages as messages } from '#i18n/messages/application-test.en.ts';
-import { shortList } from '../client-history/session-text.ts';
 import { faultText, verdictOf } from './fault-round.ts';
-import type { Control, ControlRun, RoundRun, Traces } from './round-runner.ts';
+import type { ControlRun, RoundRun, Traces } from './round-runner.ts';
+import { controlSummary } from './rules/coverage.ts';
 import { controlName, type Round } from './rules/rounds.ts';
 import type { RunRecord } from './rules/run-record.ts';
 import type { Acceptances } from './rules/selection.ts';
-import { tallyControl } from './rules/tally.ts';
 
 export interface CommandRound extends Omit<RoundResult, 'status'>, Traces {
   readonly status: RoundResult['status'] | 'skipped';
@@ -45,17 +44,8 @@ export function omittedRound(
 export function controlVerdict({ control, traces }: ControlRun & { readonly traces: Traces }): Verdict {
   const common = { name: controlName, fault: messages.control, accepted: [], runs: once, ...traces };
   if (!control.ok) return { ...common, status: 'failed', summary: '', findings: control.error };
-  const summary = controlSummary(control.value);
+  const summary = controlSummary(control.value.expectation, control.value.evidence);
   return { ...common, status: 'passed', summary, findings: [], output: [], lanes: null };
-}
-
-function controlSummary({ expectation, end: { unusedWatches }, evidence }: Control): DisplayText {
-  const items = joinText([...tallyControl(expectation), ...evidence], ', ');
-  const paths = shortList([...new Set(unusedWatches)]);
-  return sentences([
-    messages.observed({ items }),
-    unusedWatches.length === 0 ? '' : messages.unusedWatches({ paths }),
-  ]);
 }
 
 export function roundVerdict(

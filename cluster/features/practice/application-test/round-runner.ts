@@ -11,6 +11,7 @@ import {
   applicationTestErrors,
   applicationTestMessages as messages,
 } from '#i18n/messages/application-test.en.ts';
+import { compareCallbacks } from './callback-trial.ts';
 import { CommandRun, type RunContext, type RunOptions } from './command-run.ts';
 import { nothingToCompare, observeControl } from './control-round.ts';
 import { type Judged, notTested, runFaultRound } from './fault-round.ts';
@@ -262,11 +263,20 @@ export class RoundRunner<Failure> {
     const probed = ran.ok ? await run.probe(hasRecovered ? allowedTimeMs(options, record) : 0) : notChecked;
     const judged = ran.ok && probed.evidence.length > 0 ? ok(await withDemand(ran.value)) : ran;
     const held = await run.finishInvariant(0, excused);
+    // The events come last, so that they cannot affect the user's commands.
+    const fired = hasRecovered ? await compareCallbacks(observation, plan.expectation, record) : notChecked;
     const checks = {
       findings: [...held.findings, ...probed.findings],
-      evidence: [...held.evidence, ...probed.evidence],
+      evidence: [...held.evidence, ...probed.evidence, ...fired.evidence],
     };
-    return { judged, checks, record, lines: [...held.lines, ...probed.lines] };
+    return {
+      judged: judged.ok
+        ? ok({ ...judged.value, findings: [...judged.value.findings, ...fired.findings] })
+        : judged,
+      checks,
+      record,
+      lines: [...held.lines, ...probed.lines],
+    };
   }
 
   async #run<Value>(task: Task, script: Script<Value>): Ran<Value, Failure> {

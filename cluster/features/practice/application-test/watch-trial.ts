@@ -4,35 +4,31 @@
  * watch. So the control ends by firing the one-time watches.
  */
 
-import { ancestorsOf, childPathOf, isWithin, systemPath } from '#base/path.ts';
-import { createPart, createZkClient, type ZkClient } from '#client/client.ts';
-import { watchBits } from '#engine/observation/watched-paths.ts';
+import { ancestorsOf } from '#base/path.ts';
 import { applicationTestMessages as messages } from '#i18n/messages/application-test.en.ts';
 import { siblingsKey } from '../client-history/recovery-rules.ts';
-import { isOneTime, kindsOf, type WatchKind } from '../client-history/watch-kinds.ts';
+import { isOneTime, type WatchKind } from '../client-history/watch-kinds.ts';
+import { countReactions } from './callback-trial.ts';
 import type { Observation } from './observation.ts';
 import { type Expectation, noTrial, type WatchTrial } from './rules/expectation.ts';
 import { exactKey, similarKeys } from './rules/keys.ts';
 import { observationMs } from './rules/loops.ts';
 import { isHeld, keyOfUse, type Use } from './rules/uses.ts';
+import {
+  fireWatches,
+  isSet,
+  listWatches,
+  triedMax,
+  type Watch,
+  type Writer,
+  withWriter,
+} from './watch-events.ts';
 
-/** The limits of the watches that are fired together, and of those whose znodes are created or deleted one by one. */
-const triedMax = { together: 1_000, oneByOne: 5 };
 const reactionMs = 1_000;
-const childName = 'muster-test';
 const readKinds = {
   data: ['exists', 'exists-watch', 'getData', 'getData-watch'],
   children: ['getChildren', 'getChildren-watch'],
 } as const;
-
-interface Watch {
-  readonly kind: WatchKind;
-  readonly path: string;
-  readonly isMissing: boolean;
-  readonly sessions: string[];
-}
-
-type Writer = Pick<ZkClient, 'create' | 'delete' | 'getData' | 'setData' | 'multi'>;
 
 interface Context {
   readonly observation: Observation;
@@ -46,13 +42,8 @@ export async function tryWatches(
   expectation: Expectation,
   output: Context['output'],
 ): Promise<WatchTrial> {
-  if (oneTimeWatches(observation).length === 0) return noTrial;
-  const client = createZkClient({ servers: observation.ensemble.view().connect, role: 'console' });
-  try {
-    return await runTrial({ observation, expectation, client, output });
-  } finally {
-    await client.close();
-  }
+  if (listWatches(observation).length === 0) return noTrial;
+  return withWriter(observation, (client) => runTrial({ observation, expectation, client, output }));
 }
 
 export async function runTrial(context: Context): Promise<WatchTrial> {
@@ -60,7 +51,7 @@ export async function runTrial(context: Context): Promise<WatchTrial> {
   observation.waitingFor = messages.waitsForReaction;
   // What the application prints anyway is no reaction.
   const wasSilent = observation.clock.nowMs() - output.writtenAtMs > observationMs / 2;
-  const watches = oneTimeWatches(observation);
+  const watches = listWatches(observation).filter(({ kind }) => isOneTime(kind));
   const existing = watches.filter(({ isMissing }) => !isMissing).slice(0, triedMax.together);
   const missing = watches.filter(({ isMissing }) => isMissing).slice(0, triedMax.oneByOne);
   // A demand can follow one event by chance, so a watch that was set again is fired once more.
@@ -70,6 +61,15 @@ export async function runTrial(context: Context): Promise<WatchTrial> {
     ...once.filter((it) => !again.includes(it)),
     ...(await fireTogether(again, context)),
   ]);
+  const followed = [
+    ...again.filter((watch) => used.has(watch)),
+    ...listWatches(observation).filter(({ kind }) => !isOneTime(kind)),
+  ].slice(0, triedMax.together);
+  // The number of requests can vary between events, so the higher of two counts is the reference.
+  const reactions = [
+    ...(await countReactions(followed, context)),
+    ...(await countReactions(followed, context)),
+  ];
   const ignored: { readonly watch: Watch; readonly atMs: number }[] = [];
   const silent = existing
     .filter((it) => it.kind === 'data' && !once.includes(it))
@@ -91,31 +91,10 @@ export async function runTrial(context: Context): Promise<WatchTrial> {
   const unused = ignored.filter(({ watch }) => !used.has(watch));
   return {
     unusedWatches: unused.flatMap(({ watch: { path, sessions } }) => sessions.map(() => path)),
+    reactions,
     hasReacted: reactionsOf([...existing, ...missing], used),
   };
 }
-
-function oneTimeWatches({ connected }: Observation): readonly Watch[] {
-  const watches = new Map<string, Watch>();
-  for (const { id, watched } of connected)
-    for (const [path, bits] of watched) {
-      const isCounted = (bits & watchBits.checked) === 0 && !isWithin(path, systemPath);
-      for (const kind of isCounted ? kindsOf(bits).filter(isOneTime) : []) {
-        const watch = watches.get(`${kind} ${path}`) ?? {
-          kind,
-          path,
-          isMissing: kind === 'data' && (bits & watchBits.creation) !== 0,
-          sessions: [],
-        };
-        watch.sessions.push(id);
-        watches.set(`${kind} ${path}`, watch);
-      }
-    }
-  return [...watches.values()];
-}
-
-const isSet = ({ kind, path }: Watch, { connected }: Observation): boolean =>
-  connected.some(({ watched }) => kindsOf(watched.get(path) ?? 0).includes(kind));
 
 /** Whether a session that had the watch has read the znode since. A loop that polls it without a watch does not count. */
 function wasRead(
@@ -137,22 +116,11 @@ function wasRead(
     );
 }
 
-/** Returns the watches to which the application has reacted. Neither kind of write changes what a client can read. */
+/** Returns the watches to which the application has reacted. */
 async function fireTogether(watches: readonly Watch[], context: Context): Promise<readonly Watch[]> {
   const { observation, client } = context;
   const [atMs, ends] = [observation.clock.nowMs(), observation.record.state.ends.length];
-  const fire = async (watch: Watch) => {
-    const { kind, path } = watch;
-    const child = childPathOf(path, childName);
-    const read = kind === 'children' ? null : await client.getData(path);
-    if (read?.ok === false) return [];
-    const written = await (read === null
-      ? client.multi([createPart({ path: child }), { kind: 'delete', path: child, version: -1 }])
-      : client.setData({ path, data: read.value.data, version: read.value.stat.version }));
-    return written.ok ? [watch] : [];
-  };
-  // A watch that cannot be fired, for example because of an ACL, shows no reaction.
-  const fired = (await Promise.all(watches.map(fire))).flat();
+  const fired = await fireWatches(watches, client);
   const hasReacted = (watch: Watch) =>
     observation.record.state.ends.length > ends || wasRead(watch, atMs, context);
   await observation.until(() => fired.every(hasReacted), observationMs);

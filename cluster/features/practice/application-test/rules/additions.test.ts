@@ -12,8 +12,8 @@ import {
 import { compare } from './comparison.ts';
 
 /** The fault follows the round's first step. */
-function judge(control: Script, round: Script, steps = 60) {
-  const expectation = expectationFrom(record(control, 80));
+function judge(control: Script, round: Script, steps = 60, controlSteps = 80) {
+  const expectation = expectationFrom(record(control, controlSteps));
   const run = record(round, steps);
   run.markFault(startMs + 1);
   run.markDisturbed(startMs + 1);
@@ -146,6 +146,63 @@ describe('the rate of a loop', () => {
       [1, 2].map((loops) => judge(irregular(seed, 1), irregular(seed + loops, loops)).kinds),
     );
     expect(verdicts).toEqual(Array(3).fill([[], ['extraRequests']]));
+  });
+
+  const arrivals = (seed: string, loops: number): Script => {
+    const random = createSeededRandom(seed);
+    return alone(() => ({
+      sends: Array.from({ length: 10 * loops }).flatMap(() => (random.below(40) === 0 ? [write] : [])),
+    }));
+  };
+
+  it('is counted for longer if the requests arrive at random', () => {
+    const found = (loops: number) =>
+      [...'abcde'].filter(
+        (seed) => judge(arrivals(seed, 1), arrivals(seed + loops, loops), 200, 240).kinds.length > 0,
+      ).length;
+    expect(found(1)).toBe(0);
+    // The count shows about nine of ten such loops.
+    expect(found(2)).toBeGreaterThanOrEqual(4);
+    expect(judge(arrivals('a', 1), arrivals('a2', 2), 60, 240)).toMatchObject({ kinds: [], isPending: true });
+  });
+
+  it('is reported as undecided if the count fits both one loop and two', () => {
+    const { kinds, notes, isPending } = judge(alone(every(16, [0, 1, 2, 3])), alone(every(2, [0])), 240);
+    expect([kinds, isPending, notes.join()]).toEqual([[], false, expect.stringMatching(/^Not decided: /)]);
+  });
+});
+
+describe('a loop without pauses', () => {
+  /** Each step has `count` requests, and the first of them have these `overlaps`. */
+  const tight = (count: number, overlaps: readonly number[] = []): Session => ({
+    sends: Array.from({ length: count }, (_, index) => [
+      'setData',
+      '/beat',
+      { overlaps: overlaps[index] ?? 0 },
+    ]),
+  });
+  const [single, halfOverlapping] = [tight(8), tight(8, [1, 1, 1, 1])];
+
+  it.each<[string, readonly Session[], Script, readonly string[]]>([
+    ['many of its requests overlap', [single], () => [halfOverlapping], ['extraRequests']],
+    ['some overlap and its rate has risen', [single], () => [tight(16, [1])], ['extraRequests']],
+    ['a few overlap at the same rate', [single], () => [tight(8, [1])], []],
+    ['they overlap as deeply as those of a timer', [single], () => [tight(8, [3, 2, 1])], []],
+    ['they overlap in the control too', [tight(8, [1])], () => [halfOverlapping], []],
+    ['they overlap only at the end', [single], (step) => [step < 50 ? single : tight(30, [1])], []],
+    ['one session has taken over from another', [single, single], () => [halfOverlapping], ['activity']],
+  ])('is judged if %s', (_, control, round, expected) => {
+    expect(judge(() => control, round).kinds).toEqual(expected);
+  });
+
+  it('keeps a round waiting only while its requests overlap', () => {
+    const isPending = (round: Session) =>
+      judge(
+        () => [single],
+        () => [round],
+        16,
+      ).isPending;
+    expect([single, halfOverlapping].map(isPending)).toEqual([false, true]);
   });
 });
 

@@ -2,6 +2,9 @@
 
 import type { TestFinding } from '#api/faults/application-tests.ts';
 import type { DisplayText } from '#i18n/message.ts';
+import { callbackFindings } from './callbacks.ts';
+import { roundGaps } from './coverage.ts';
+import { findDroppedEntries } from './dropped-entries.ts';
 import { duplicateFinding, findDuplicates } from './duplicates.ts';
 import type { Expectation } from './expectation.ts';
 import { failureFinding, findPersistentErrors } from './failures.ts';
@@ -42,18 +45,19 @@ export function compare(expectation: Expectation, run: RunRecord, period: NamedP
   const renames = findRenames(expectation, run, period);
   const reported = (findings: readonly TestFinding[]) => findings.flatMap(({ paths }) => paths);
   const excess = expectation.isFinished
-    ? { findings: [], isPending: false }
+    ? { findings: [], notes: [], isPending: false }
     : findExcess(expectation, run, {
         ...period,
         reported: reported([...duplicates, ...lacking.filter(({ kind }) => kind === 'activity')]),
       });
+  const dropped = findDroppedEntries(expectation, run, period);
   const { evidence, isAlike } = tallyRound(expectation, run, { ...period, loops });
   return {
     // A session that waits for itself comes first, because it explains the other findings.
-    findings: [...duplicates, ...lacking, ...renames.findings, ...excess.findings],
+    findings: [...duplicates, ...lacking, ...renames.findings, ...excess.findings, ...dropped.findings],
     evidence,
     isAlike: isAlike && renames.notes.length === 0,
-    notes: renames.notes,
+    notes: [...renames.notes, ...excess.notes, ...dropped.notes, ...roundGaps(expectation, run)],
     progress,
     isPending: excess.isPending,
   };
@@ -74,10 +78,12 @@ function findExcess(
     findings: [
       ...splitByAcceptance(lasting, period).map((group) => surplusFinding(group, run)),
       ...splitByAcceptance(rates.extra, period).map((group) => extraRequestsFinding(group, run)),
+      ...callbackFindings(expectation.trial.reactions, run),
       ...splitByAcceptance(errors.persistent.filter(isNew), period).map((group) =>
         failureFinding('error', group, run),
       ),
     ],
+    notes: rates.notes,
     isPending: lasting.length < surplus.length || rates.isPending || errors.isPending,
   };
 }

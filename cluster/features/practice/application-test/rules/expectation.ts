@@ -3,7 +3,7 @@
 import { siblingsKey } from '../../client-history/recovery-rules.ts';
 import { isOneTime, type WatchKind } from '../../client-history/watch-kinds.ts';
 import { type Loop, observationMs } from './loops.ts';
-import type { HoldingKind, RunRecord, Sample } from './run-record.ts';
+import type { HoldingKind, Reaction, RunRecord, Sample } from './run-record.ts';
 import { findStart, type Start } from './start.ts';
 
 export interface ExpectedHolding {
@@ -19,6 +19,7 @@ export interface Expectation {
   /** Whether the application was shown to depend on this watch. A lazy cache sets its watch only on demand. */
   needsWatch(kind: WatchKind, path: string): boolean;
   readonly control: RunRecord;
+  readonly trial: WatchTrial;
   readonly start: Start;
   readonly holdings: ReadonlyMap<string, ExpectedHolding>;
   /** Every request that the application repeats, and those among them that it must send again. */
@@ -42,10 +43,12 @@ export interface Expectation {
 export interface WatchTrial {
   /** The watches on missing znodes, once for each session, that the application has left behind and no longer uses. */
   readonly unusedWatches: readonly string[];
+  /** The requests that have followed the events of the watches which the application keeps. */
+  readonly reactions: readonly Reaction[];
   hasReacted(kind: WatchKind, path: string): boolean;
 }
 
-export const noTrial: WatchTrial = { unusedWatches: [], hasReacted: () => false };
+export const noTrial: WatchTrial = { unusedWatches: [], reactions: [], hasReacted: () => false };
 
 export interface ControlEnd extends WatchTrial {
   readonly atMs: number;
@@ -77,6 +80,7 @@ export function expectationOf(control: RunRecord, end: ControlEnd): Expectation 
   const hasStart = !isFinished || start.hasSignal;
   return {
     control,
+    trial: end,
     needsWatch: (kind, path) => !isOneTime(kind) || end.hasReacted(kind, path),
     start: hasStart ? start : { ...start, durationMs: 0, requests: new Set() },
     holdings,

@@ -19,7 +19,7 @@ import {
   splitByAcceptance,
 } from './period.ts';
 import type { RunRecord } from './run-record.ts';
-import { isHeld, type Use, usesMax } from './uses.ts';
+import { hasAllUses, isHeld, type Use } from './uses.ts';
 
 export type NamedPeriod = Period & { readonly names: KnownNames };
 
@@ -32,7 +32,7 @@ interface Rename {
 }
 
 export function findRenames(expectation: Expectation, run: RunRecord, period: NamedPeriod) {
-  const isComplete = [expectation.control, run].every(({ uses }) => uses.size < usesMax);
+  const isComplete = [expectation.control, run].every(hasAllUses);
   const renames = isComplete ? renamesOf(expectation, run, period) : [];
   const findings = (['otherPath', 'newName'] as const).flatMap((kind) =>
     splitByAcceptance(

@@ -84,12 +84,32 @@ export interface Failure {
 
 type Held = Pick<Use, 'path' | 'session'> & Pick<Holding, 'watch'>;
 
+/** The requests of one occurrence. */
+export interface Burst {
+  readonly atMs: number;
+  count: number;
+  /** The number of those requests that have `overlaps`, and the highest such value. */
+  overlapping: number;
+  depth: number;
+  /** The session of the last such request. */
+  session?: string;
+}
+
+/** How often the application has sent one request after Muster fired its watches. */
+export interface Reaction extends Pick<TracedRequest, 'kind' | 'path'> {
+  readonly total: number;
+  /** The highest count of one instance, and the session of each of those requests. */
+  readonly most: number;
+  readonly sessions: readonly string[];
+}
+
 export interface Activity {
   readonly kind: RequestKind;
   readonly path: string;
   /** The key that it shares with the requests to its siblings. */
   readonly siblings: string;
   readonly occurrences: number[];
+  readonly bursts: Burst[];
   readonly bySession: Map<string, number[]>;
   /** The first requests, each by itself. It has all of them unless `count` is higher than its length. */
   readonly sent: Sent[];
@@ -162,6 +182,8 @@ export class RunRecord {
   readonly history: PathHistory = new Map();
   /** The instance of each session, as far as it is known. */
   readonly instances = new Map<string, number>();
+  /** The watches whose events have repeatedly caused more requests than in the control. */
+  readonly repeatedReactions: { readonly path: string; readonly reaction: Reaction }[] = [];
   #state: { -readonly [Name in keyof State]: State[Name] };
   #mostConnected = 0;
   #previous: readonly SessionState[] = [];
@@ -338,6 +360,7 @@ export class RunRecord {
         path,
         siblings,
         occurrences: [],
+        bursts: [],
         bySession: new Map(),
         sent: [],
         count: 0,
@@ -347,6 +370,7 @@ export class RunRecord {
       for (const times of [activity.occurrences, own])
         if (atMs - (times.at(-1) ?? -occurrenceMs) >= occurrenceMs) times.push(atMs);
       activity.bySession.set(session.id, own);
+      addToBurst(activity, request, session.id);
       if (activity.count < sentPerActivityMax) activity.sent.push({ atMs, session: session.id });
       activity.count += 1;
       if (isNewPath) activity.paths += 1;
@@ -397,6 +421,20 @@ export class RunRecord {
   samplesIn(fromMs: number, toMs: number): readonly Sample[] {
     return this.samples.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs);
   }
+}
+
+function addToBurst(
+  { occurrences, bursts }: Activity,
+  { overlaps = 0 }: TracedRequest,
+  session: string,
+): void {
+  const index = occurrences.length - 1;
+  const burst = bursts[index] ?? { atMs: Number(occurrences[index]), count: 0, overlapping: 0, depth: 0 };
+  burst.count += 1;
+  burst.overlapping += Math.sign(overlaps);
+  burst.depth = Math.max(burst.depth, overlaps);
+  if (overlaps > 0) burst.session = session;
+  bursts[index] = burst;
 }
 
 const lengthsOf = (lists: ReadonlyMap<string, readonly string[]>): ReadonlyMap<string, number> =>

@@ -2,7 +2,7 @@
 
 import type { TestFinding } from '#api/faults/application-tests.ts';
 import { parentPath } from '#base/path.ts';
-import { generalize } from '#base/path-pattern.ts';
+import { generalize, withoutIds } from '#base/path-pattern.ts';
 import { type DisplayText, joinText } from '#i18n/message.ts';
 import { applicationTestMessages as messages } from '#i18n/messages/application-test.en.ts';
 import { siblingsKey } from '../../client-history/recovery-rules.ts';
@@ -118,10 +118,17 @@ interface Missing {
   readonly path: string;
 }
 
-function compareHoldings({ holdings, known, needsWatch }: Expectation, run: RunRecord, period: Period): Lack {
+function compareHoldings(expectation: Expectation, run: RunRecord, period: Period): Lack {
+  const { holdings, known, needsWatch, trial } = expectation;
+  // An unused watch does not replace a sibling. A path with a sequence number can have another role in each run.
+  const unused = [...new Set(trial.unusedWatches)]
+    .filter((path) => withoutIds(path) === path)
+    .flatMap((path) => run.state.present.get(siblingsKey('data', path))?.filter((it) => it === path) ?? [])
+    .map((path) => siblingsKey('data', path));
   const matches = samplesOf(run, period).map(({ counts, spare }) => {
     const all = new Map(counts);
     for (const [key, count] of spare) all.set(key, count + (all.get(key) ?? 0));
+    for (const key of unused) all.set(key, Math.max(0, (all.get(key) ?? 0) - 1));
     return matchCounts(holdings, all, known);
   });
   const counted = [...holdings].map(([key, holding]): Counted => {
@@ -132,7 +139,10 @@ function compareHoldings({ holdings, known, needsWatch }: Expectation, run: RunR
   const missing = counted
     .filter(({ found, count }) => found < count)
     .flatMap((holding) =>
-      missingPaths(pathsBefore(holding, run), run.state.present.get(holding.key) ?? []).map((path) => {
+      missingPaths(
+        pathsBefore(holding, run, trial.unusedWatches),
+        run.state.present.get(holding.key) ?? [],
+      ).map((path) => {
         const { kind, watch } = holding;
         const group = texts[watch === null || needsWatch(watch, path) ? kind : 'idleWatch'];
         return { holding, group, path: group.kind === 'candidate' ? parentPath(path) : path };
@@ -197,8 +207,12 @@ function otherKindText({ holding: { watch }, path }: Missing, { state }: RunReco
 }
 
 /** The round's own paths have its ports and ids. The control's stand in for those that it has never had. */
-function pathsBefore({ key, paths }: Counted, run: RunRecord): readonly string[] {
-  const own = run.holdings.get(key)?.paths ?? [];
+function pathsBefore(
+  { key, paths, watch }: Counted,
+  run: RunRecord,
+  unused: readonly string[],
+): readonly string[] {
+  const own = run.holdings.get(key)?.paths.filter((path) => watch !== 'data' || !unused.includes(path)) ?? [];
   return own.length >= paths.length ? own : paths;
 }
 

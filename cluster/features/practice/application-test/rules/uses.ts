@@ -18,6 +18,9 @@ export interface Use {
 }
 
 export type Uses = Map<string, Use>;
+
+export const hasAllUses = ({ uses }: { readonly uses: Uses }): boolean => uses.size < usesMax;
+
 type Subject = Pick<Use, 'kind' | 'path' | 'session'>;
 
 const heldKinds: readonly Use['kind'][] = ['ephemeral', ...watchKinds];

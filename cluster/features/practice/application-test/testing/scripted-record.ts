@@ -49,6 +49,7 @@ export const endWith = (run: RunRecord, unusedWatches: readonly string[] = []) =
   atMs: endOf(run),
   isFinished: run.state.ends.length > 0,
   unusedWatches,
+  reactions: [],
   hasReacted: () => true,
 });
 export const expectationFrom = (run: RunRecord) => expectationOf(run, endWith(run));

@@ -26,7 +26,7 @@ export class SimulatedClient {
     watched: this.watched,
     connection: { openedAtMs: 0, closedAtMs: null, isClosing: false, timeoutMs: 6_000 },
   };
-  #report: (report: object) => void = () => undefined;
+  readonly #listeners = new Set<(report: object) => void>();
 
   /** `act` runs before each sample. */
   constructor(act: (client: SimulatedClient) => void) {
@@ -50,8 +50,8 @@ export class SimulatedClient {
       query: async () => ok({ result: listing() }),
       view: () => ({ leader: 1, health: { level: 'healthy', working: 3, total: 3 } }),
       onTraffic: (listener: (report: object) => void) => {
-        this.#report = listener;
-        return () => undefined;
+        this.#listeners.add(listener);
+        return () => this.#listeners.delete(listener);
       },
     } as unknown as TestEnsemble;
     const clock = { nowMs, monotonicMs: nowMs, sleep };
@@ -73,6 +73,6 @@ export class SimulatedClient {
   send(request: Request): void {
     const requests = [{ ...request, outcome: 'answered', checksum: 0 }];
     const connections = [{ session: '1', ...this.#session.connection, requests }];
-    this.#report({ connections, atMs: this.observation.clock.nowMs() });
+    for (const listener of this.#listeners) listener({ connections, atMs: this.observation.clock.nowMs() });
   }
 }

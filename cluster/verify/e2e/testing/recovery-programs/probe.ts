@@ -62,10 +62,11 @@ async function findBroken(
   const stats = await Promise.all(
     names.map(async (name) => await expectSuccess(client.exists(childPathOf(parent, name)))),
   );
+  const callbacks = (text: string) => service.lines.filter((line) => line.includes(text)).length;
   const works: Readonly<Record<Part, boolean>> = {
     registration: stats.length === 1 && Boolean(stats[0]?.ephemeralOwner),
-    dataWatch: service.lines.some((line) => line.includes(value)),
-    childWatch: service.lines.some((line) => line.includes(child)),
+    dataWatch: callbacks(value) === 1,
+    childWatch: callbacks(child) === 1,
     loop: loops > 0.5 && loops < 1.5 && lines.filter((line) => line === 'conflict').length < 2,
   };
   return (Object.keys(works) as Part[]).filter((part) => !works[part]);
