@@ -74,7 +74,7 @@ export async function runTrial(context: Context): Promise<WatchTrial> {
   const silent = existing
     .filter((it) => it.kind === 'data' && !once.includes(it))
     .slice(0, triedMax.oneByOne);
-  // A client that waits for a creation or a deletion can ignore any other change.
+  // A client that waits for a creation or a deletion may ignore a change of the value.
   for (const watch of [...missing, ...silent]) {
     const [atMs, printedAtMs] = [observation.clock.nowMs(), output.writtenAtMs];
     const hasReacted = await fireAlone(watch, context);

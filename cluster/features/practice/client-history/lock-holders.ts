@@ -16,7 +16,7 @@ export interface LockPlace {
   readonly promotedAtMs: number | null;
 }
 
-/** Whether a client that has had no service since that time has missed its promotion. Both times come from reports. */
+/** Whether the session reached the head of the queue while its client had no service. Both times come from reports. */
 export const hasMissedPromotion = (promotedAtMs: number | null, unservedFromMs: number): boolean =>
   promotedAtMs !== null && promotedAtMs > unservedFromMs + notableWaitMs;
 

@@ -23,7 +23,7 @@ const outlineOf = (path: string): string => generalize(`${path.split('/')[1]} ${
 
 type Host = TableHost & { sessions(): SessionHistory };
 
-/** Invariant: a znode makes up for one loss only, and `isSuccessor` records that it has. */
+/** Invariant: a znode replaces at most one lost znode, and `isSuccessor` records that it has. */
 export class LostEphemerals {
   /** The key of an item is its path, and its groups are those of `groupsOf`. */
   readonly table: ItemTable;

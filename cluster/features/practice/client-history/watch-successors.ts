@@ -1,4 +1,4 @@
-/** Finds the new watcher that takes the place of a lost one. A replica that has watched the path all along is none. */
+/** Finds the new watcher that replaces a lost one. A replica that was already watching the path does not count. */
 
 import { ancestorsOf } from '#base/path.ts';
 import { take } from '#base/take.ts';

@@ -28,7 +28,7 @@ export const findDuplicates = (
   ...persistentPairs(expectation, run),
 ];
 
-/** Takes duplicates of one kind. */
+/** All the duplicates must have the same kind. */
 export function duplicateFinding([duplicate, ...others]: readonly [Duplicate, ...Duplicate[]]): TestFinding {
   const { kind, session, path, first, last } = duplicate;
   const named = { session: hexId(session), path, first: nameOf(first), second: nameOf(last) };

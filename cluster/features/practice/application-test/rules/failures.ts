@@ -112,10 +112,10 @@ function isUsual(
   // Whether the server removes an empty container between two creates is a matter of timing.
   if (error === 'noNode' && kind.startsWith('create') && control.firstRequests.has('create-container'))
     return true;
-  // So is whether the predecessor in a queue has just left it.
+  // Timing also decides whether the predecessor in a queue still exists.
   if (error === 'noNode' && !isWriteKind(kind) && sent.every(({ path }) => sequenceOf(path) !== null))
     return true;
-  // So is a conflict between several writers. It does no harm as long as the one that loses also succeeds.
+  // Several writers can conflict at any time. That is harmless if each of them also has successful writes.
   const succeeds = (session: string) =>
     (run.activities.get(siblings)?.bySession.get(session)?.at(-1) ?? 0) > Number(sent[0]?.atMs);
   return (

@@ -8,7 +8,7 @@ import { observationMs } from './loops.ts';
 import type { NamedPeriod } from './renames.ts';
 import type { RunRecord } from './run-record.ts';
 
-/** Muster has no other evidence for these than that the control lacks them. */
+/** The only evidence for these findings is that the control has no such znode, request or error. */
 const additionKinds: readonly TestFinding['kind'][] = ['duplicate', 'otherPath', 'extraRequests', 'error'];
 
 /** Whether a run without a fault could have the same findings. After a signal, that needs a loop which has ended, or an addition. */

@@ -16,7 +16,7 @@ export interface Place {
   readonly name: string;
   /** The first path in the control. */
   readonly path: string;
-  /** The patterns of the other places. A fault spares those, and so also finds this one under a random name. */
+  /** The patterns of the other places. The fault affects any path outside them, so this place may have a random name. */
   readonly except: readonly string[];
   readonly isRepeated: boolean;
   readonly isInStart: boolean;

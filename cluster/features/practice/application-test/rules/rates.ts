@@ -252,7 +252,7 @@ function busiest(sent: readonly Sent[]): readonly Sent[] {
   return [...bySession.values()].reduce((most, it) => (it.length > most.length ? it : most), []);
 }
 
-/** A loop that slows down while it is idle is as fast after a fault as it was after its start. */
+/** The highest count in any window. A loop that slows down while it is idle can return to that rate after a fault. */
 function mostWithin(sent: readonly Sent[], windowMs: number): number {
   let [first, most] = [0, 0];
   for (const [index, { atMs }] of sent.entries()) {

@@ -206,7 +206,7 @@ function otherKindText({ holding: { watch }, path }: Missing, { state }: RunReco
       ];
 }
 
-/** The round's own paths have its ports and ids. The control's stand in for those that it has never had. */
+/** Prefers the paths of the round, which have its ports and ids. If it never had that many, returns those of the control. */
 function pathsBefore(
   { key, paths, watch }: Counted,
   run: RunRecord,

@@ -72,7 +72,7 @@ export function findSurplus(
   });
 }
 
-/** Readers share a lock. A client that copies the name of a sequential znode, as a queue does, marks its work with it. */
+/** The number of these znodes varies: read locks, and locks on the entries of a queue, which copy a sequential name. */
 const isExempt = (path: string, { activities }: RunRecord): boolean =>
   contenderKind(parentPath(path), nameOf(path)) === 'reader' ||
   (sequenceOf(path) !== null && activities.has(siblingsKey('create-ephemeral', path)));
