@@ -83,7 +83,9 @@ it.each([
   [(step: number) => step % 16 < 4, 'Not decided with certainty: the rate of setData on /beat'],
   [(step: number) => step === 50, 'Not compared: setData on /beat,'],
 ])('names a request that is irregular or rare: %#', (isDue, expected) => {
-  const control = record((step) => [{ owns: ['/a'], sends: isDue(step) ? [['setData', '/beat']] : [] }]);
+  const control = record((step) => [
+    { owns: ['/a'], sends: step === 0 ? [['setData', '/once']] : isDue(step) ? [['setData', '/beat']] : [] },
+  ]);
   expect(String(controlSummary(expectationFrom(control), []))).toContain(expected);
 });
 

@@ -7,7 +7,7 @@ import { applicationTestMessages as messages } from '#i18n/messages/application-
 import { siblingsKey } from '../../client-history/recovery-rules.ts';
 import { shortList } from '../../client-history/session-text.ts';
 import { shortPath } from './evidence.ts';
-import type { Expectation } from './expectation.ts';
+import { type Expectation, recreatesContainer } from './expectation.ts';
 import { observationMs } from './loops.ts';
 import { namedRequest } from './period.ts';
 import { randomLoops, unpacedLoops } from './rates.ts';
@@ -52,11 +52,12 @@ function controlGaps(expectation: Expectation): readonly DisplayText[] {
 /** The requests that the application has sent long after its start, but not as a loop. The watches are compared by themselves. */
 function rareRequests({ control, repeated, start }: Expectation): readonly Activity[] {
   const lateMs = (control.state.connectedAtMs ?? 0) + start.durationMs + observationMs;
-  const looping = new Set([...repeated.values()].map(({ siblings }) => siblings));
+  const isExempt = recreatesContainer(control);
   return [...control.activities].flatMap(([key, activity]) => {
     const { kind, siblings, occurrences } = activity;
-    const isRare = key === siblings && !looping.has(key) && Number(occurrences.at(-1)) > lateMs;
-    return isRare && control.tested.has(key) && !/watch/i.test(kind) ? activity : [];
+    const isLoop = repeated.has(key) || repeated.has(siblings);
+    const isRare = key !== siblings && !isLoop && Number(occurrences.at(-1)) > lateMs;
+    return isRare && control.tested.has(key) && !/watch/i.test(kind) && !isExempt(activity) ? activity : [];
   });
 }
 

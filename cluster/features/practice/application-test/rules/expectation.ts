@@ -141,13 +141,16 @@ function expectedHoldings(
 }
 
 /** When the server has removed an empty container, a client looks for its ancestors and creates it again. */
-function withoutContainers(loops: ReadonlyMap<string, Loop>, { activities }: RunRecord) {
+export function recreatesContainer({ activities }: RunRecord): (request: Pick<Loop, 'kind'>) => boolean {
   const recreates = [...activities.values()].some(
     ({ kind, occurrences }) => kind === 'create-container' && occurrences.length > 1,
   );
-  return new Map(
-    [...loops].filter(([, { kind }]) => kind !== 'create-container' && !(recreates && kind === 'exists')),
-  );
+  return ({ kind }) => kind === 'create-container' || (recreates && kind === 'exists');
+}
+
+function withoutContainers(loops: ReadonlyMap<string, Loop>, control: RunRecord) {
+  const isExempt = recreatesContainer(control);
+  return new Map([...loops].filter(([, loop]) => !isExempt(loop)));
 }
 
 const countsOf = (samples: readonly Sample[], key: string) =>
