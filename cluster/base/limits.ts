@@ -194,3 +194,9 @@ export const usageEntriesMax = 1_000;
 
 /** A member's report lists this many of the latest terms in its log. */
 export const logTermsMax = 6;
+
+/**
+ * Versions are restored by repeating writes, so that clients do not see a known version with different
+ * content. A version that needs more writes than this stays lower.
+ */
+export const repeatedWritesMax = 1_000;

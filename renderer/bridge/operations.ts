@@ -30,6 +30,8 @@ export interface NewZnode {
   readonly compression?: Compression | null;
   /** Creates missing ancestors as persistent znodes. */
   readonly createsParents?: boolean;
+  /** The data version of a persistent znode that replaces a deleted one. */
+  readonly version?: number | undefined;
 }
 
 export interface Operations {

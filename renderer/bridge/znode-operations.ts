@@ -56,11 +56,11 @@ export function znodeOperations(dependencies: Dependencies): ZnodeOperations {
 /** Creates a znode and, optionally, its missing ancestors. */
 async function createZnode(
   channel: Channel,
-  { path, data, mode, acl, compression = null, createsParents = false }: NewZnode,
+  { path, data, mode, acl, compression = null, createsParents = false, version }: NewZnode,
 ): Promise<Result<CommandOutput<'znode.create'>, Failure>> {
   const encoded = encodeBytes(await compressBytes(data, compression));
   const chosen = acl && { acl: [...acl] };
-  const request = { path, data: encoded, mode, ...chosen };
+  const request = { path, data: encoded, mode, ...chosen, ...(version && { version }) };
   const created = await channel.command('znode.create', request);
   if (created.ok || created.error.code !== 'noNode' || !createsParents) return created;
   const proposed = await proposeAcl((name, input) => channel.command(name, input), parentPath(path));

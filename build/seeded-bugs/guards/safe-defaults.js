@@ -3,6 +3,7 @@
 const znodes = 'cluster/features/shared/znodes';
 const defaultsTests = ['cluster/features/production/remote/tree/safe-defaults.test.ts'];
 const importTests = ['cluster/features/production/remote/tree/imports.test.ts'];
+const localTests = ['cluster/verify/e2e/tree.process.test.ts'];
 const undoTests = [`${znodes}/undo/undo.test.ts`];
 
 /** @type {readonly import('../mutation.js').GuardBug[]} */
@@ -166,5 +167,49 @@ export const bugs = [
       },
     ],
     tests: undoTests,
+  },
+  {
+    name: 'repeated-import-recreates-older-znodes',
+    breaks: 'a repeated import leaves out every znode that a client has deleted',
+    edits: [
+      {
+        file: `${znodes}/undo/deleted-by-clients.ts`,
+        original: 'if (saved.isComplete)',
+        replacement: 'if (false)',
+      },
+    ],
+    tests: defaultsTests,
+  },
+  {
+    name: 'lost-import-counts-as-deletion',
+    breaks: 'a znode that a recovery has lost is imported again',
+    edits: [
+      { file: `${znodes}/subtree/missing-since.ts`, original: 'nearest.pzxid > zxid', replacement: 'true' },
+    ],
+    tests: defaultsTests,
+  },
+  {
+    name: 'local-restore-ignores-the-log',
+    breaks: 'a local restore reaches the highest version in the log',
+    edits: [
+      {
+        file: `${znodes}/subtree/versions.ts`,
+        original: 'if (!known.has(step.path) ||',
+        replacement: 'if (true ||',
+      },
+    ],
+    tests: localTests,
+  },
+  {
+    name: 'local-repetition-recreates',
+    breaks: 'a repeated local restore leaves out what a client has deleted',
+    edits: [
+      {
+        file: 'cluster/features/practice/tree/worker/merge-job.ts',
+        original: 'const earlierImport = found.value;',
+        replacement: 'const earlierImport = undefined;',
+      },
+    ],
+    tests: localTests,
   },
 ];

@@ -138,7 +138,11 @@ export type CompareRequest = z.infer<typeof compareRequest>;
  */
 export const restoreReplacesFiles = byImplementation<boolean>({ embedded: false, zookeeper: true });
 
+/** Also creates the znodes that a client has deleted since an earlier import or restore of the same source. */
+export const recreate = z.boolean().optional();
+
 export const restoreRequest = treeSource.extend({
+  recreate,
   /**
    * `/` with `replace` swaps the entire tree atomically and closes all sessions. Any other combination
    * restores the subtree with ordinary writes.
@@ -283,9 +287,6 @@ export type ExportOutcome = z.infer<typeof exportOutcome>;
  * absent, it does so for an undo, a move, and znodes that return to their own paths.
  */
 export const keepVersions = z.boolean().optional();
-
-/** Also creates the znodes that a client has deleted since an earlier import of the same file. */
-export const recreate = z.boolean().optional();
 
 export const importRequest = z.object({
   ...undoOption,

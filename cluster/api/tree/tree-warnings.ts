@@ -11,6 +11,8 @@ export const treeWarning = z.object({
     'versionsReset',
     'versionsTooHigh',
     'versionsAhead',
+    /** Znodes whose data version is lower after a full restore. */
+    'versionsRolledBack',
     /** Undo files cannot be read, so their versions and deletions are not considered. */
     'undoFilesUnread',
     /** Znodes that are not created again, because a client has deleted them since an earlier run. */

@@ -1,7 +1,7 @@
 /** API commands for reading and writing znodes. */
 
 import { z } from 'zod';
-import { childrenPageMax } from '#base/limits.ts';
+import { childrenPageMax, repeatedWritesMax } from '#base/limits.ts';
 import { encodedBytes } from '../bytes.ts';
 import { singleWriteResult, undoOption } from './write-impact.ts';
 import {
@@ -68,6 +68,8 @@ export const znodeDataCommands = {
       mode: createMode,
       /** Null is the open ACL. Without this field, the znode gets its parent's ACL. */
       acl: z.array(znodeAcl).min(1).nullable().optional(),
+      /** The data version of a persistent znode that replaces a deleted one. It needs the WRITE permission. */
+      version: z.number().int().min(1).max(repeatedWritesMax).optional(),
     }),
     /** The created path, including any sequence number. */
     output: z.object({ path: z.string() }),

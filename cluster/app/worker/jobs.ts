@@ -29,13 +29,8 @@ import {
 import { checkRehearsalJob } from '#features/practice/recovery/worker/rehearsal/check-job.ts';
 import { prepareRehearsalJob } from '#features/practice/recovery/worker/rehearsal/prepare-job.ts';
 import { treeJobs } from '#features/practice/tree/jobs.ts';
-import {
-  deleteJob,
-  mergeJob,
-  scanJob,
-  searchJob,
-  usageJob,
-} from '#features/practice/tree/worker/tree-jobs.ts';
+import { mergeJob } from '#features/practice/tree/worker/merge-job.ts';
+import { deleteJob, scanJob, searchJob, usageJob } from '#features/practice/tree/worker/tree-jobs.ts';
 import { remoteBackupJobs } from '#features/production/outage/backups/jobs.ts';
 import { diagnosisJobs } from '#features/production/outage/diagnosis/jobs.ts';
 import { diagnoseFolderJob } from '#features/production/outage/diagnosis/worker/diagnose-job.ts';

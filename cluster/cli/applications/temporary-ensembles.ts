@@ -126,7 +126,9 @@ export class TemporaryEnsembles {
     const healthy = await this.#untilHealthy(ensemble);
     const file = this.#options.import;
     if (!healthy.ok || file === undefined || this.#signal.aborted) return healthy;
-    const imported = await ensemble.backups.restorer.import(importRequest.parse({ file: resolve(file) }));
+    // No client knows the versions of a new ensemble, so those that are too high need no confirmation.
+    const request = importRequest.parse({ file: resolve(file), keepVersions: true });
+    const imported = await ensemble.backups.restorer.import(request);
     return imported.ok ? this.#untilHealthy(ensemble) : fail(toCliFailure(imported.error));
   }
 

@@ -67,6 +67,8 @@ export interface MergeOptions<Rule = ExistingRule> extends TreeOptions, UndoOpti
   readonly recreate?: true;
   /** Not an option: what the user calls the source file. */
   readonly sourceName?: string;
+  /** Not an option: whether the command has `--recreate`. A command with a source file has it. */
+  readonly canRecreate?: true;
   readonly newAcl?: NewAclRule;
   readonly dryRun?: true;
   readonly confirm?: string;
@@ -130,8 +132,7 @@ export const noRemoteHistory = usageFailure(
   'Omit --backup, --up-to and --before, or read a backup with --dir instead of --connection.',
 );
 
-const recreateHelp =
-  'on a remote cluster: also create what clients have deleted since an earlier run with this file';
+const recreateHelp = 'also create what clients have deleted since an earlier run with this file';
 
 const exportHelp = `
 On a remote cluster, znodes that an ACL hides are listed, and the exit code is then 1.
@@ -146,8 +147,9 @@ const importHelp = `
 Without a path, the znodes return to their original place, also through a chroot. If the file does
 not record that place, the command asks for the path. The path is the new root of a Muster export, and
 the parent of the znodes in a ZooNavigator export.
-"--existing unchanged" applies a file of \`muster recover --export\` without --confirm. It overwrites or
-deletes a znode only if that is still as in the compared copies, and lists the others as kept.
+"--existing unchanged" applies a file of \`muster recover --export\`. It overwrites or deletes a znode
+only if that is still as in the compared copies, and lists the others as kept. It needs --confirm or
+--keep-versions only if a data version is too high to keep.
 
 Examples:
   $ muster import config.jsonl /staging/config --dry-run
@@ -197,7 +199,7 @@ export function withMergeOptions(
 async function restore(backup: string | undefined, options: RestoreOptions, command: Command): Promise<void> {
   if ((options.connection ?? options.allowWrites) !== undefined)
     return restoreSubtree(backup, options, command);
-  requireOption(command, 'connection', ['newAcl', 'recreate']);
+  requireOption(command, 'connection', ['newAcl']);
   const upTo = zxidLimitOf(options);
   await withInstance(options, async ({ send }) => {
     if (backup === undefined && upTo === null)
@@ -212,10 +214,11 @@ async function restore(backup: string | undefined, options: RestoreOptions, comm
       upTo,
       path: options.path,
       existing: options.existing,
+      recreate: options.recreate,
       confirm: options.confirm ?? null,
     };
     const response = await send(options.dryRun === true ? 'backup.plan' : 'backup.restore', request);
-    if (response.ok) printRestore(response.value, options);
+    if (response.ok) printRestore(response.value, { ...options, canRecreate: true });
     return response.ok ? ok(null) : response;
   });
 }
@@ -376,23 +379,25 @@ export function printWritten(
   if ((differing > 0 && !isConditional) || (options.move && source?.left !== 0) || hasSurplusCopies)
     process.exitCode = exitCodes.refused;
   failIfIncomplete(plan.difference);
-  if ((options.keepVersions && hasWarning(plan, 'versionsTooHigh')) || lacksDeleted(plan, options))
-    process.exitCode = exitCodes.refused;
+  const lacksVersions = options.keepVersions && !isConditional && hasWarning(plan, 'versionsTooHigh');
+  if (lacksVersions || lacksDeleted(plan, options)) process.exitCode = exitCodes.refused;
 }
 
 export const hasWarning = ({ difference }: RestorePlan, kind: TreeWarning['kind']): boolean =>
   difference.warnings?.some((warning) => warning.kind === kind) === true;
 
 /** What a preview and its result have in common. */
-export function planLines(plan: RestorePlan, sourceName?: string): readonly string[] {
+export function planLines(
+  plan: RestorePlan,
+  sourceName?: string,
+  canRecreate = sourceName !== undefined,
+): readonly string[] {
   return [
     differenceText(plan.difference),
     ...(hasWarning(plan, 'versionsReset')
       ? ['--keep-versions keeps these versions, with one write for each.']
       : []),
-    ...(sourceName !== undefined && hasWarning(plan, 'deletedSince')
-      ? ['--recreate creates those znodes again.']
-      : []),
+    ...(canRecreate && hasWarning(plan, 'deletedSince') ? ['--recreate creates those znodes again.'] : []),
     ...impactLines(plan.impact, sourceName),
   ];
 }
@@ -416,7 +421,7 @@ export function printRestore(
 ): void {
   const { difference, unreadable } = result;
   const warning = unreadable === undefined ? '' : `Warning: compared with an empty tree. ${unreadable}\n`;
-  const differences = warning + planLines(result, options.sourceName).join('\n');
+  const differences = warning + planLines(result, options.sourceName, options.canRecreate).join('\n');
   const json = { dryRun: options.dryRun === true, ...result };
   if (!('before' in result)) {
     const next = result.destroys
@@ -430,6 +435,7 @@ export function printRestore(
     return;
   }
   failIfIncomplete(difference);
+  if (lacksDeleted(result, options)) process.exitCode = exitCodes.refused;
   const restoredLines =
     result.zxid === null ? [] : [`Restored the tree at zxid ${hexId(result.zxid)}; all sessions expired.`];
   printResult(formatOf(options), {

@@ -106,6 +106,12 @@ export const backupErrors = defineErrors('backup', {
     what: 'Znode {path} does not exist in the source tree.',
     todo: 'Check the path and the selected backup or point in time.',
   },
+  importsUnusable: {
+    code: 'refused',
+    what: 'Cannot use {file}: {problem}.',
+    meaning: 'It records earlier imports, so that a repetition does not bring back deleted znodes.',
+    todo: 'Correct the problem, or delete the file, and try again.',
+  },
   stateUnavailable: {
     code: 'refused',
     what: 'Cannot reconstruct the tree at that point in time: {problem}.',

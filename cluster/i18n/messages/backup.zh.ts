@@ -94,6 +94,11 @@ export const backup: Translation<typeof backupMessages> & ErrorTranslation<typeo
     what: '该树中没有 Znode {path}。',
     todo: '请检查路径，以及所选的时刻或备份。',
   },
+  importsUnusable: {
+    what: '无法使用 {file}：{problem}。',
+    meaning: '该文件记录以前的导入，使重复导入不会重新创建已删除的 Znode。',
+    todo: '请解决该问题或删除该文件，然后重试。',
+  },
   stateUnavailable: {
     what: '没有文件保存该时刻的集群数据：{problem}。',
     meaning: '成员只保留近期的日志条目，更早的状态需要连续的备份链。',

@@ -249,6 +249,8 @@ export const planMessages = defineMessages('plan', {
   deletionsRepeated: 'An import of history {history} deletes these znodes ({count}): {paths}.',
   znodesOverwritten: 'An import of history {history} overwrites these znodes ({count}): {paths}.',
   znodesImported: 'An import of history {history} creates these znodes ({count}): {paths}.',
+  versionsLower:
+    'An import of history {history} cannot reach the data versions of these znodes, so a client could later overwrite a value that it has not read ({count}): {paths}.',
   samePlan:
     'The previous plan had the same steps and did not succeed. Before you repeat it, find the step that failed or was left out. The evidence still shows the following.',
   correctFolders:

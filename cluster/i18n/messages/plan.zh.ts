@@ -213,6 +213,8 @@ export const plan: Translation<typeof planMessages> = {
   deletionsRepeated: '导入历史 {history} 会删除这些 znode（{count} 个）：{paths}。',
   znodesOverwritten: '导入历史 {history} 会覆盖这些 znode（{count} 个）：{paths}。',
   znodesImported: '导入历史 {history} 会创建这些 znode（{count} 个）：{paths}。',
+  versionsLower:
+    '导入历史 {history} 无法达到这些 znode 的数据版本号，客户端之后可能会覆盖它没有读过的值（{count} 个）：{paths}。',
   samePlan: '上一个计划的步骤与此相同，但没有成功。重复之前，请找出失败或遗漏的步骤。证据仍显示以下情况。',
   correctFolders: '本计划更正{servers}的数据目录并重新读取。下一个计划将启动服务器。',
   resynchronizeFollowers:

@@ -9,6 +9,8 @@ export const subtreeWarningMessages = defineMessages('subtreeWarning', {
     'Znodes that get a lower data version than in the source: {count} ({paths}). This affects applications that store or compare versions.',
   versionsTooHigh:
     'Znodes whose data version takes too many writes to restore, and stays lower: {count} ({paths}). A client that remembers an older version could then overwrite them.',
+  versionsRolledBack:
+    'Znodes whose data version goes back: {count} ({paths}). A client that remembers a version could then overwrite a value that it has not read. The restore of a subtree keeps the versions.',
   versionsAhead:
     'Znodes that get a higher data version than in the source, because a version cannot decrease: {count} ({paths}).',
   temporaryAcls: 'Temporary ACL entries of an interrupted run to remove: {count} ({paths}).',

@@ -8,6 +8,8 @@ export const subtreeWarning: Translation<typeof subtreeWarningMessages> = {
   versionsReset: '数据版本号会低于来源的 Znode：{count} 个（{paths}）。这会影响保存或比较版本号的应用。',
   versionsTooHigh:
     '还原数据版本号所需写入过多、版本号仍然偏低的 Znode：{count} 个（{paths}）。记着旧版本号的客户端之后可能会覆盖它们。',
+  versionsRolledBack:
+    '数据版本号会回退的 Znode：{count} 个（{paths}）。记着某个版本号的客户端之后可能会覆盖它没有读过的值。还原子树则会保留版本号。',
   versionsAhead: '因版本号无法减小而高于来源的 Znode：{count} 个（{paths}）。',
   temporaryAcls: '需移除的、由中断的操作留下的临时 ACL 条目：{count} 个（{paths}）。',
   ephemeralDestination: '因目标是临时节点而跳过的持久 Znode：{count} 个（{paths}）。',

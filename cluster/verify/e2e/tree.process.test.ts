@@ -1,7 +1,7 @@
 /** Tree search and bulk znode operations on a running ensemble. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ApiError } from '#api/errors.ts';
 import type { SearchRequest, TreeOperationRequest, TreeOperationView } from '#api/tree/tree-operations.ts';
 import type { Supervisor } from '#app/supervisor.ts';
@@ -9,7 +9,7 @@ import { inProcessJobs } from '#app/testing/in-process-jobs.ts';
 import type { Result } from '#base/result.ts';
 import { encodeUtf8 } from '#base/utf8.ts';
 import { repositoryRoot } from '#build/make.js';
-import { createZkClient, type ZkClient } from '#client/client.ts';
+import { createPart, createZkClient, type ZkClient } from '#client/client.ts';
 import { expectSuccess } from '#client/testing/outcomes.ts';
 import { eventually, TestEnsembles } from '#control/supervisor/testing/test-ensemble.ts';
 
@@ -56,6 +56,17 @@ async function search(overrides: Partial<SearchRequest>): Promise<readonly strin
 }
 
 const runJob = (work: TreeOperationRequest) => waitForJob(supervisor.tree.start(work));
+
+// This test comes first, because the root must not have lost another child.
+it('restores a version above the last one of the first znode that the root has lost', async () => {
+  await expectSuccess(client.create({ path: '/first' }));
+  const { name: backup } = unwrap(await supervisor.backups.take({ why: 'asked' }));
+  await expectSuccess(client.setData({ path: '/first', data: encodeUtf8('later') }));
+  await expectSuccess(client.delete({ path: '/first' }));
+  const request = { backup, upTo: null, path: '/first', existing: 'keep', confirm: null } as const;
+  unwrap(await supervisor.backups.restorer.restore(request));
+  expect(await expectSuccess(client.exists('/first'))).toMatchObject({ version: 2 });
+});
 
 it('searches by path, value, type and owner, and reports the zxid of the searched tree', async () => {
   await expectSuccess(client.create({ path: '/orders', data: encodeUtf8('{"Currency":"EUR"}') }));
@@ -171,4 +182,60 @@ it('measures the current tree and a backup against the packet limit of the ensem
     sessions: [{ session: String(client.sessionId), ephemerals: 1 }],
   });
   expect(await measure(name)).toMatchObject({ total: { znodes: 1 }, sessions: [] });
+});
+
+describe('going back', () => {
+  const create = (...paths: string[]) =>
+    expectSuccess(client.multi(paths.map((path) => createPart({ path, data: encodeUtf8('first') }))));
+  const raise = (path: string, length: number) =>
+    expectSuccess(
+      client.multi(
+        Array.from({ length }, () => ({ kind: 'setData', path, data: encodeUtf8('later'), version: -1 })),
+      ),
+    );
+  const erase = (path: string) => expectSuccess(client.delete({ path }));
+  const versionOf = async (path: string) => (await expectSuccess(client.exists(path)))?.version;
+  const childrenOf = async (path: string) => (await expectSuccess(client.getChildren(path))).toSorted();
+  const restoreOf = async (path: string) => {
+    const { name } = unwrap(await supervisor.backups.take({ why: 'asked' }));
+    return { backup: name, upTo: null, path, existing: 'keep', confirm: null } as const;
+  };
+
+  it('gives a znode a higher version than it had when a client deleted it', async () => {
+    await create('/epochs', '/epochs/one');
+    const request = await restoreOf('/epochs');
+    await raise('/epochs/one', 5);
+    await erase('/epochs/one');
+    unwrap(await supervisor.backups.restorer.restore(request));
+    expect(await versionOf('/epochs/one')).toBe(6);
+  });
+
+  it('needs confirmation for a version that is too high, and names those that a full restore lowers', async () => {
+    const { restorer } = supervisor.backups;
+    await create('/counter');
+    const request = await restoreOf('/counter');
+    await raise('/counter', 1_001);
+    const full = unwrap(await restorer.plan({ ...request, path: '/', existing: 'replace' }));
+    expect(full.difference.warnings).toMatchObject([{ kind: 'versionsRolledBack', paths: ['/counter'] }]);
+    await erase('/counter');
+    expect(await restorer.restore(request)).toMatchObject({ error: { facts: { reason: 'notConfirmed' } } });
+    expect(await versionOf('/counter')).toBeUndefined();
+    unwrap(await restorer.restore({ ...request, confirm: unwrap(await restorer.plan(request)).id }));
+    expect(await versionOf('/counter')).toBe(0);
+  });
+
+  it('does not bring back a second time what a client has deleted, unlike what Muster has', async () => {
+    const { restorer } = supervisor.backups;
+    await create('/work', '/work/a', '/work/b', '/work/c');
+    const request = await restoreOf('/work');
+    await erase('/work/a');
+    unwrap(await restorer.restore(request));
+    unwrap(supervisor.tree.noteDeletion(['/work/c']));
+    for (const name of ['a', 'b', 'c']) await erase(`/work/${name}`);
+    const { difference } = unwrap(await restorer.restore(request));
+    expect(difference.warnings).toMatchObject([{ kind: 'deletedSince', paths: ['/work/a', '/work/b'] }]);
+    expect(await childrenOf('/work')).toEqual(['c']);
+    unwrap(await restorer.restore({ ...request, recreate: true }));
+    expect(await childrenOf('/work')).toEqual(['a', 'b', 'c']);
+  });
 });

@@ -110,6 +110,7 @@ export const en = {
   'bulk.backupLink': 'Backup taken before this change',
   'bulk.restore': 'Restore deleted znodes',
   'bulk.restoring': 'Restoring…',
+  'bulk.restoreAnyway': 'Restore anyway',
   'bulk.restored': 'Restored, except for ephemeral znodes, which their clients must recreate.',
 
   'transfer.existing': 'Existing znodes',

@@ -110,6 +110,7 @@ export const zh = {
   'bulk.backupLink': '操作前的备份',
   'bulk.restore': '恢复已删除的内容',
   'bulk.restoring': '正在恢复…',
+  'bulk.restoreAnyway': '仍然恢复',
   'bulk.restored': '已恢复。临时节点除外，它们由各自的会话创建。',
 
   'transfer.existing': '目标已存在时',

@@ -116,6 +116,8 @@ export const en = {
   'create.parentAcl': 'The same ACL as {path}:',
   'create.needsCustomAcl': 'Set a custom ACL to create the znode.',
   'create.formerAclUnknown': 'The ACL of the deleted znode cannot be read. Check who gets access.',
+  'create.formerVersionLost':
+    'The version of the deleted znode cannot be restored, so this one starts at version 0. A client that remembers an old version could then overwrite it.',
   'create.slash': 'Path segments cannot be empty',
   'create.reserved': '"." and ".." are not valid names',
 

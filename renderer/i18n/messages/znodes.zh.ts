@@ -116,6 +116,8 @@ export const zh = {
   'create.parentAcl': '与 {path} 相同的 ACL：',
   'create.needsCustomAcl': '请自定义 ACL 后再创建该 Znode。',
   'create.formerAclUnknown': '无法读取已删除 Znode 的 ACL。请确认谁可以访问。',
+  'create.formerVersionLost':
+    '无法还原已删除 Znode 的版本号，因此它将从版本 0 开始。记着旧版本号的客户端之后可能会覆盖它。',
   'create.slash': '路径中不能有空段',
   'create.reserved': '"." 和 ".." 不能作为名称',
 

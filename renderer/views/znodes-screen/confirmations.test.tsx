@@ -71,6 +71,8 @@ it('does not write a draft over a successor with the same version', async () => 
   expect(screen.queryByRole('button', { name: /^Write if/ })).toBeNull();
 });
 
+const writableByAll = [...onlyApp, { scheme: 'world', id: 'anyone', permissions: 2 }];
+
 async function recreateEdited(acl: ZnodeAcl[]): Promise<void> {
   scripted.server.znodes.acls.set('/app/key', acl);
   await editUntilDeleted();
@@ -78,8 +80,17 @@ async function recreateEdited(acl: ZnodeAcl[]): Promise<void> {
   await click('Recreate with my data');
 }
 
-it('recreates an edited znode with its ACL', async () => {
+it('recreates an edited znode with its ACL and a higher version', async () => {
+  const acl = writableByAll;
+  await recreateEdited(acl);
+  expect(inputsOf('znode.create')).toMatchObject([{ path: '/app/key', acl, version: 1 }]);
+});
+
+it('asks before it recreates a znode whose ACL does not allow raising its version', async () => {
   await recreateEdited(onlyApp);
+  dialog().getByText(/starts at version 0/);
+  expect(inputsOf('znode.create')).toEqual([]);
+  await click('Create');
   expect(inputsOf('znode.create')).toMatchObject([{ path: '/app/key', acl: onlyApp }]);
 });
 
@@ -91,7 +102,7 @@ it('lets the user choose the ACL of a znode whose own could not be read', async 
 
 it('recreates a znode from its history with its ACL', async () => {
   const data = encodeBytes(utf8Bytes('then'));
-  const change = { index: 9, term: 1, atMs: noon, operation: 'create', session: null, origin: 1, version: 0 };
+  const change = { index: 9, term: 1, atMs: noon, operation: 'create', session: null, origin: 1, version: 4 };
   const changes = [{ ...change, what: 'created', zxid: '5', sizeBytes: 4, data }];
   const reach = { index: 0, zxid: '0' };
   scripted.server.responses.set('znode.history', {
@@ -101,11 +112,11 @@ it('recreates a znode from its history with its ACL', async () => {
     reach,
     upTo: '99999999999',
   });
-  scripted.server.responses.set('znode.past', { version: 0, data, acl: onlyApp });
+  scripted.server.responses.set('znode.past', { version: 0, data, acl: writableByAll });
   await open('/gone');
   await click('Show history');
   await click('Recreate with this value');
-  expect(inputsOf('znode.create')).toMatchObject([{ path: '/gone', acl: onlyApp }]);
+  expect(inputsOf('znode.create')).toMatchObject([{ path: '/gone', acl: writableByAll, version: 5 }]);
 });
 
 it('needs a custom ACL below a parent whose ACL is hidden, and proposes none that a server rejects', async () => {

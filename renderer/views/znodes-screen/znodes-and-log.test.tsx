@@ -133,8 +133,28 @@ describe('znodes', () => {
     });
     await scripted.advance(500);
     screen.getByText('3 znodes deleted');
-    screen.getByRole('button', { name: 'Restore deleted znodes' });
     expect(scripted.server.znodes.get('/app').ok).toBe(false);
+    const warnings = [
+      { kind: 'versionsTooHigh', count: 1, paths: ['/app'], text: 'The version stays lower.' },
+    ];
+    const difference = {
+      added: 3,
+      changed: 0,
+      removed: 0,
+      unchanged: 0,
+      kept: 0,
+      skipped: 0,
+      listed: [],
+      warnings,
+    };
+    scripted.server.responses.set('backup.plan', { id: 'abc', destroys: true, difference });
+    await click('Restore deleted znodes');
+    screen.getByText('The version stays lower.');
+    await click('Restore anyway');
+    expect(scripted.server.commands.filter(({ name }) => name === 'backup.restore')).toMatchObject([
+      { input: { confirm: null } },
+      { input: { confirm: 'abc' } },
+    ]);
   });
 
   it('can be created from the not-found view', { tags: ['slow'] }, async () => {

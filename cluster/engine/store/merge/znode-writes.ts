@@ -1,4 +1,5 @@
 /** Builds the client writes that copy a znode, as far as the protocol allows. */
+import { repeatedWritesMax } from '#base/limits.ts';
 import { encodeUtf8 } from '#base/utf8.ts';
 import { openAcl } from '../acl.ts';
 import { containerOwner, type Owner, ttlOf } from '../owner.ts';
@@ -7,11 +8,6 @@ import type { TreeWrite } from '../requests.ts';
 import type { Znode } from '../znode.ts';
 import { hasSameAcl, hasSameData } from './compare-trees.ts';
 
-/**
- * Versions are restored by repeating writes, so that clients do not see a known version with different
- * content. A version that needs more writes than this stays lower.
- */
-const repeatedWritesMax = 1_000;
 const noData = new Uint8Array(0);
 
 /** The data of a new znode whose value needs a `setData` request of its own. The next merge recognizes it. */

@@ -8,7 +8,9 @@ import {
   backupTitle,
   exportOutcome,
   importRule,
+  keepVersions,
   newAclRule,
+  recreate,
   restorePlan,
   serverFiles,
   serverImport,
@@ -19,6 +21,7 @@ import { znodeCommands, znodeHistory } from '#api/tree/znode-commands.ts';
 import { released } from '#base/released-names.ts';
 import { defineJobs } from '#control/jobs/jobs.ts';
 import { ensembleSource, jobSource, serverDirectories } from '#features/shared/tree-files/source.ts';
+import { importsLocation } from './import-records.ts';
 
 const backupMetadata = backupTitle.pick({
   takenAtMs: true,
@@ -111,6 +114,9 @@ export const backupJobs = defineJobs({
       subtree: z.string().optional(),
       existing: importRule,
       newAcl: newAclRule.optional(),
+      keepVersions,
+      recreate,
+      imports: importsLocation,
       move: z.boolean().optional(),
       compare: z.boolean().optional(),
       /** Null for a dry run. Overwriting or deleting requires `confirm` to match the plan ID. */

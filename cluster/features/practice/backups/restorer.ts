@@ -22,8 +22,10 @@ import { ownerCredential } from '#engine/member/protocol/owner-key.ts';
 import { notConfirmed } from '#features/shared/tree-files/not-confirmed.ts';
 import type { JobSource } from '#features/shared/tree-files/source.ts';
 import { backupErrors } from '#i18n/messages/backup.en.ts';
+import { formatClusterId } from './backup-store.ts';
 import { servingMembers } from './committed-log.ts';
 import { withPartialRestore, withSafetyBackup } from './errors.ts';
+import { ImportRecords } from './import-records.ts';
 import { backupJobs, treeJobPart } from './jobs.ts';
 import { confirmsFullRestore } from './plan-id.ts';
 import type { TreeSources } from './sources.ts';
@@ -55,7 +57,7 @@ export type MergeOutcome = RestoreOutcome & Partial<Pick<WrittenOutcome, 'differ
 
 export type JobControl = Pick<JobOptions, 'progress' | 'signal'>;
 
-interface MergeScope extends Pick<ImportRequest, 'subtree' | 'newAcl'> {
+interface MergeScope extends Pick<ImportRequest, 'subtree' | 'newAcl' | 'keepVersions' | 'recreate'> {
   readonly from: string | null;
   readonly to: string | null;
   readonly existing: ImportRule;
@@ -94,7 +96,8 @@ export class Restorer {
     control: JobControl = {},
   ): Outcome<MergeOutcome> {
     const source = { kind: 'file', file, credential: credential ?? undefined } as const;
-    const part = { from: null, to: path, existing: 'keep' } as const;
+    // No client knows the versions of a new copy, so those that are too high need no confirmation.
+    const part = { from: null, to: path, existing: 'keep', keepVersions: true, recreate: true } as const;
     return this.#execute({ source, part }, { confirm: null }, control);
   }
 
@@ -106,21 +109,31 @@ export class Restorer {
     request: CopyPreviewRequest & Pick<RestoreRequest, 'confirm'>,
     control: JobControl,
   ): Outcome<MergeOutcome> {
-    const { from, to, existing, newAcl, move } = request;
-    return this.#execute({ source: null, part: { from, to, existing, newAcl, move } }, request, control);
+    const { from, to, existing, newAcl, keepVersions, move } = request;
+    const part = { from, to, existing, newAcl, keepVersions, move };
+    return this.#execute({ source: null, part }, request, control);
   }
 
-  #importSpec({ file, path, subtree, existing, newAcl, compare }: ImportRequest): RestoreSpec {
+  /** Call this before Muster deletes znodes in these subtrees, so that a repeated import creates them again. */
+  noteDeletion(roots: readonly string[]): Result<null, ApiError> {
+    return new ImportRecords(this.#imports).noteDeletion(roots);
+  }
+
+  #importSpec(request: ImportRequest): RestoreSpec {
+    const { file, path, subtree, existing, newAcl, keepVersions, recreate, compare } = request;
     const source = this.#options.sources.fileSource(file);
-    return { source, part: { from: null, to: path, subtree, existing, newAcl, compare } };
+    return {
+      source,
+      part: { from: null, to: path, subtree, existing, newAcl, keepVersions, recreate, compare },
+    };
   }
 
-  async #resolve({ path, existing, ...source }: RestoreRequest): Outcome<RestoreSpec> {
+  async #resolve({ path, existing, recreate, ...source }: RestoreRequest): Outcome<RestoreSpec> {
     const resolved = await this.#options.sources.resolve(source);
     if (!resolved.ok) return resolved;
     const isFullRestore = path === '/' && existing === 'replace';
     if (isFullRestore) return ok({ source: resolved.value, part: null });
-    return ok({ source: resolved.value, part: { from: path, to: path, existing } });
+    return ok({ source: resolved.value, part: { from: path, to: path, existing, recreate } });
   }
 
   async #plan({ source, part }: RestoreSpec): Outcome<Plan> {
@@ -128,7 +141,8 @@ export class Restorer {
     const isLive = source?.kind === 'own' && source.upTo === null;
     const live = isLive ? source : await sources.current();
     if (part === null) return sources.run(backupJobs.planReplacement, { source, live });
-    const planned = await sources.run(backupJobs.mergeTree, { source, live, ...part, write: null });
+    const input = { source, live, ...part, imports: this.#imports, write: null };
+    const planned = await sources.run(backupJobs.mergeTree, input);
     if (!planned.ok) return planned;
     const { id, difference, destroys, placement, impact } = planned.value;
     return ok({ id, difference, destroys, ...(placement && { placement }), ...(impact && { impact }) });
@@ -163,6 +177,8 @@ export class Restorer {
     { plan, before }: { readonly plan: Plan; readonly before: SafetyBackup },
   ): Outcome<RestoreOutcome> {
     const { sources, takeSafetyBackup, onRollback } = this.#options;
+    const noted = this.noteDeletion(['/']);
+    if (!noted.ok) return noted;
     const replaced = await sources.replace({ source, zxid: plan.zxid ?? '0', takeSafetyBackup, onRollback });
     if (!replaced.ok) return replaced;
     const { before: last, ...outcome } = replaced.value;
@@ -185,7 +201,7 @@ export class Restorer {
         .join(',');
       if (servers === '') return this.#reportFailure(backupErrors.noServingMember(), written);
       const write = { credential: this.#credential, servers, confirm };
-      const input = { source, live: await sources.current(), ...part, write };
+      const input = { source, live: await sources.current(), ...part, imports: this.#imports, write };
       const earlier = written;
       const merged = await sources.run(backupJobs.mergeTree, input, {
         progress: (progress) => {
@@ -221,6 +237,11 @@ export class Restorer {
     const facts = { path, added, changed, removed, before: outcome.before };
     this.#options.event({ kind: 'treeRestored', level: 'warn', member: null, facts });
     return outcome;
+  }
+
+  get #imports() {
+    const { path, record } = this.#options.ensembleStore;
+    return { dataFolder: path, cluster: formatClusterId(record) };
   }
 
   get #credential(): string {

@@ -28,7 +28,13 @@ export function treeHandlers(
     'tree.search': (input) => tree.search(input),
     'tree.survey': ({ paths }) => tree.scan(paths),
     'tree.planCopy': (input) => tree.planCopy(input),
+    'znode.delete': async (input) => {
+      const noted = tree.noteDeletion([input.path]);
+      return noted.ok ? znodes.remove(input) : noted;
+    },
     'tree.begin': async (input) => {
+      const noted = input.kind === 'delete' ? tree.noteDeletion(input.paths) : null;
+      if (noted?.ok === false) return noted;
       if (input.kind !== 'delete' || !input.inSession || input.withBackup) return tree.start(input);
       return ok(
         tree.tasks.start(async (reporter) => {

@@ -101,6 +101,10 @@ export class TreeService {
     return this.#options.backups.restorer.planCopy(request);
   }
 
+  noteDeletion(roots: readonly string[]): Result<null, ApiError> {
+    return this.#options.backups.restorer.noteDeletion(roots);
+  }
+
   start(task: TreeOperationRequest): Result<{ readonly id: number }, ApiError> {
     if (task.kind === 'undo') return fail(remoteTreeErrors.remoteOnly());
     return ok(

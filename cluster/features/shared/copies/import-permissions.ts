@@ -1,5 +1,6 @@
-/** Finds the permissions that the import of another history needs, from the ACLs in both trees. */
+/** Finds what limits the import of another history: the permissions that it needs, and the versions that it cannot reach. */
 import { grants, type Permission } from '#api/tree/acl.ts';
+import { repeatedWritesMax } from '#base/limits.ts';
 import { parentPath } from '#base/path.ts';
 import { hasSameAcl, hasSameData } from '#engine/store/merge/compare-trees.ts';
 import type { HistoryChange, HistoryChanges } from '#engine/store/merge/merge-history.ts';
@@ -49,4 +50,11 @@ export function findRestrictions(changes: HistoryChanges, trees: Trees): readonl
       if (!found.has(key)) found.set(key, { path: znode.path, permission, acl });
     }
   return [...found.values()];
+}
+
+export function findLowerVersions(changes: HistoryChanges, { kept, written }: Trees): readonly string[] {
+  return [...changes].flatMap(([path, { change }]) => {
+    const writes = (written.get(path)?.version ?? 0) - (kept.get(path)?.version ?? 0);
+    return change !== 'changedInBoth' && writes > repeatedWritesMax ? path : [];
+  });
 }

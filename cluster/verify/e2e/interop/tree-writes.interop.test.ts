@@ -65,8 +65,8 @@ describe.skipIf(!findApache().ok)(
 
     it('have all been run by those seeds', { tags: ['exhaustive'] }, () => {
       process.stdout.write(`${JSON.stringify(Object.fromEntries(counts))}\n`);
-      expect([...counts.keys()]).toEqual(expect.arrayContaining([...commandNames]));
-      expect(counts.get('rule deleted')).toBeGreaterThan(0);
+      expect([...counts.keys()]).toEqual(expect.arrayContaining([...commandNames, 'confirmed opening']));
+      expect(counts.get('rule deleted')).toBeGreaterThan(10);
     });
   },
 );

@@ -9,6 +9,7 @@ import type { LabelKey } from '#renderer/i18n/translate.ts';
 import type { RestoreRouteTarget } from '#renderer/store/route.ts';
 import { routeHash } from '#renderer/store/route.ts';
 import { Button } from '#renderer/ui/button.tsx';
+import { Checkbox } from '#renderer/ui/checkbox.tsx';
 import { Field, TextInput } from '#renderer/ui/field.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
 import { Segmented } from '#renderer/ui/segmented.tsx';
@@ -88,7 +89,8 @@ function Plan(props: {
   readonly onDone: (outcome: RestoreOutcome) => void;
 }) {
   const t = useTranslate();
-  const { request } = props;
+  const [recreate, setRecreate] = useState<boolean>();
+  const request = { ...props.request, ...(recreate && { recreate }) };
   const { response: plan, query, refetch } = useFreshQuery('backup.plan', request);
   if (query.kind === 'failed')
     return (
@@ -105,6 +107,9 @@ function Plan(props: {
         from={currentTree}
         to={{ backup: request.backup, upTo: request.upTo }}
       />
+      {(recreate !== undefined || plan.difference.warnings?.some(({ kind }) => kind === 'deletedSince')) && (
+        <Checkbox label={t('transfer.recreate')} checked={recreate === true} onChange={setRecreate} />
+      )}
       <RestoreConfirm
         plan={plan}
         request={request}

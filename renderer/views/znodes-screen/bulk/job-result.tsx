@@ -7,13 +7,12 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { routeHash } from '#renderer/store/route.ts';
 import { Button } from '#renderer/ui/button.tsx';
 import { useCan } from '../../shared/capabilities/use-can.ts';
-import { CommandError } from '../../shared/commands/command-error.tsx';
-import { useCommand } from '../../shared/commands/use-command.ts';
 import { FailureText } from '../../shared/text/failure-text.tsx';
 import { ServerText } from '../../shared/text/server-text.tsx';
 import { DifferenceWarnings, TreeWarnings } from '../../shared/text/tree-warnings.tsx';
 import { AclResult } from '../acl/recursive-acl.tsx';
 import { UnreadableList } from '../remote/unreadable-list.tsx';
+import { RestoreButton } from './restore-button.tsx';
 import { useTreeTasks } from './tree-tasks.tsx';
 
 export function JobResult({
@@ -129,35 +128,5 @@ function BackupLink({ name }: { readonly name: string }) {
     >
       {t('bulk.backupLink')}
     </a>
-  );
-}
-
-/**
- * Restores the subtrees from the log as of the delete preview (`seen` is its zxid). Znodes recreated since
- * are kept.
- */
-function RestoreButton({ job }: { readonly job: Extract<TreeWriteRequest, { readonly kind: 'delete' }> }) {
-  const t = useTranslate();
-  const { state, send } = useCommand('backup.restore');
-  const restore = async () => {
-    for (const path of job.paths) {
-      const options = { backup: null, upTo: job.seen, path, existing: 'keep', confirm: null } as const;
-      const restored = await send(options);
-      if (!restored.ok) return;
-    }
-  };
-  if (state.kind === 'done') return <p className="text-ok">{t('bulk.restored')}</p>;
-  return (
-    <>
-      <Button
-        changes
-        disabled={state.kind === 'running'}
-        className="self-start"
-        onClick={() => void restore()}
-      >
-        {t(state.kind === 'running' ? 'bulk.restoring' : 'bulk.restore')}
-      </Button>
-      <CommandError state={state} />
-    </>
   );
 }

@@ -14,7 +14,7 @@ import { Field, TextInput } from '#renderer/ui/field.tsx';
 import { HexEditor } from '#renderer/ui/hex-editor.tsx';
 import { useOperations } from '../../shared/context/operations-context.tsx';
 import { ServerText } from '../../shared/text/server-text.tsx';
-import { type AclRow, rowProblem, rowsToAcl } from '../acl/acl-draft.ts';
+import { type AclRow, aclToRows, rowProblem, rowsToAcl } from '../acl/acl-draft.ts';
 import { UploadButton } from '../value/upload-button.tsx';
 import { useEditorPhrases } from '../value/use-editor-phrases.ts';
 import { useHexLabels } from '../value/use-hex-labels.ts';
@@ -40,10 +40,9 @@ const noContent = { kind: 'text', text: '', lineEnd: 'lf' } as const;
 export function CreateDialog(props: {
   readonly parent: string;
   readonly name: string;
-  /** A deleted znode whose ACL is unknown, so that the user must choose one. */
-  readonly former?: {
+  /** A deleted znode. It has no `acl` if that is unknown, and no `version` if that cannot be restored. */
+  readonly former?: Pick<NewZnode, 'path' | 'acl' | 'version' | 'compression'> & {
     readonly content: Content;
-    readonly compression: NewZnode['compression'];
     onCreated(): void;
   };
   readonly onClose: () => void;
@@ -60,7 +59,7 @@ export function CreateDialog(props: {
     unit: 'min',
   });
   const [content, setContent] = useState<Content>(former?.content ?? noContent);
-  const [acl, setAcl] = useState<readonly AclRow[] | null>(null);
+  const [acl, setAcl] = useState<readonly AclRow[] | null>(former?.acl ? aclToRows(former.acl) : null);
   const [creating, setCreating] = useState(false);
   const mode = toCreateMode(form);
   const proposed = useProposedAcl(nameProblem(form) === null ? parentPath(targetPath(form)) : parent);
@@ -76,6 +75,7 @@ export function CreateDialog(props: {
       mode,
       acl: acl === null ? (proposed?.acl ?? undefined) : await rowsToAcl(acl),
       compression: former?.compression ?? null,
+      version: targetPath(form) === former?.path ? former.version : undefined,
       createsParents: former !== undefined || intermediateParents(form).length > 0,
     });
     setCreating(false);
@@ -99,7 +99,8 @@ export function CreateDialog(props: {
         <NameField form={form} onChange={(name) => setForm({ ...form, name })} />
         <KindFields form={form} onChange={(change) => setForm({ ...form, ...change })} />
         <DataFields content={content} onChange={setContent} />
-        {former && <p className="text-warn">{t('create.formerAclUnknown')}</p>}
+        {former && !former.acl && <p className="text-warn">{t('create.formerAclUnknown')}</p>}
+        {former && !former.version && <p className="text-warn">{t('create.formerVersionLost')}</p>}
         <AclFields proposed={proposed} rows={acl} onChange={setAcl} />
         <DialogButtons>
           {acl === null && proposed?.refusal && (

@@ -183,6 +183,7 @@ function DraftDeleted({ draft, acl }: StageProps) {
           path={path}
           content={content}
           compression={base.compression}
+          lastVersion={base.value.stat.version}
           readAcl={async () => acl}
           onCreated={() => dispatch({ kind: 'edit.discarded', path })}
         >

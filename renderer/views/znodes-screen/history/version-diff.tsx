@@ -145,7 +145,13 @@ function RevertButton(props: {
     icon: <Undo2 size="0.875rem" aria-hidden />,
   };
   return current === null ? (
-    <RecreateButton {...button} path={path} content={content} readAcl={readAcl}>
+    <RecreateButton
+      {...button}
+      path={path}
+      content={content}
+      lastVersion={Math.max(...history.changes.map(({ version }) => version))}
+      readAcl={readAcl}
+    >
       {t('history.recreate')}
     </RecreateButton>
   ) : (

@@ -6,7 +6,7 @@ import { fail, ok } from '#base/result.ts';
 import type { JobInput, JobOutcome } from '#control/jobs/jobs.ts';
 import { catchFileErrors } from '#control/jobs/unusable-file.ts';
 import { createInitialTree } from '#engine/store/initial-tree.ts';
-import { compareTrees, resolveInSubtree } from '#engine/store/merge/compare-trees.ts';
+import { type ComparedZnode, compareTrees, resolveInSubtree } from '#engine/store/merge/compare-trees.ts';
 import type { backupJobs } from '#features/practice/backups/jobs.ts';
 import { fullRestorePlanId } from '#features/practice/backups/plan-id.ts';
 import { withIncompleteWarnings } from '#features/shared/tree-files/incomplete-tree.ts';
@@ -19,6 +19,7 @@ import {
 import { preserveUnspecified } from '#features/shared/tree-files/worker/partial-tree.ts';
 import { isTooLarge, treeTooLarge } from '#features/shared/tree-files/worker/size-limits.ts';
 import { partialFileError, resolveSourcePath } from '#features/shared/tree-files/worker/source-path.ts';
+import { Warnings } from '#features/shared/znodes/subtree/warnings.ts';
 
 export function compareJob({
   from,
@@ -64,10 +65,14 @@ export function planReplacementJob({
     const counter = new DifferenceCounter();
     const before = { tree: current.ok ? current.value.tree : createInitialTree(), path: '/' };
     const after = { tree: desired.value.tree, path: '/' };
-    for (const { below, what } of compareTrees(before, after))
-      counter.add(resolveInSubtree(after, below), what);
+    const warnings = new Warnings();
+    for (const compared of compareTrees(before, after)) {
+      const path = resolveInSubtree(after, compared.below);
+      counter.add(path, compared.what);
+      if (lowersVersion(compared)) warnings.add('versionsRolledBack', path);
+    }
     const trees = current.ok ? [desired.value, current.value] : [desired.value];
-    const difference = withIncompleteWarnings(counter.difference, trees);
+    const difference = withIncompleteWarnings({ ...counter.difference, ...warnings.field }, trees);
     const zxid = String(desired.value.zxid);
     const id = fullRestorePlanId(
       planId([treeFingerprint(desired.value)]),
@@ -81,6 +86,10 @@ export function planReplacementJob({
       ...(current.ok ? {} : { unreadable: current.error.what }),
     });
   });
+}
+
+function lowersVersion({ what, before, after }: ComparedZnode): boolean {
+  return what !== 'skipped' && before !== undefined && after !== undefined && after.version < before.version;
 }
 
 function planId(facts: Iterable<string>): string {

@@ -51,13 +51,14 @@ export async function zooKeeperChanges(
 }
 
 /** Tries the next snapshot if transactions are missing after one. Throws `UnusableFile`. */
-async function replayFromOldest<Collector>(
+export async function replayFromOldest<Collector>(
   files: ServerFiles,
   start: (tree: Tree, since: number) => { readonly collector: Collector; readonly observer: TxnObserver },
+  snapshotsMax = Number.POSITIVE_INFINITY,
 ) {
-  const snapshots = listDataFiles(files.place, 'snapshot').filter(
-    (file) => file.zxid <= (files.upTo ?? file.zxid),
-  );
+  const snapshots = listDataFiles(files.place, 'snapshot')
+    .filter((file) => file.zxid <= (files.upTo ?? file.zxid))
+    .slice(-snapshotsMax);
   let problem = new UnusableFile(files.place, backupMessages.noSnapshot);
   for (const snapshot of snapshots) {
     try {

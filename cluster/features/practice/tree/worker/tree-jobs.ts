@@ -1,11 +1,10 @@
 /** Runs the subtree operations of a local ensemble in a job process. */
 
-import type { ApiError, Outcome } from '#api/errors.ts';
-import type { RestorePlan } from '#api/recovery/backups.ts';
-import { ok, type Result } from '#base/result.ts';
+import type { Outcome } from '#api/errors.ts';
+import { ok } from '#base/result.ts';
 import type { JobInput, JobOutcome, ReportProgress } from '#control/jobs/jobs.ts';
 import { catchFileErrors } from '#control/jobs/unusable-file.ts';
-import type { backupJobs, TreeJobPart } from '#features/practice/backups/jobs.ts';
+import type { TreeJobPart } from '#features/practice/backups/jobs.ts';
 import type { treeJobs } from '#features/practice/tree/jobs.ts';
 import { withIncompleteWarnings } from '#features/shared/tree-files/incomplete-tree.ts';
 import type { EnsembleSource } from '#features/shared/tree-files/source.ts';
@@ -16,10 +15,8 @@ import {
 } from '#features/shared/tree-files/worker/load-tree.ts';
 import { resolveSourcePath } from '#features/shared/tree-files/worker/source-path.ts';
 import { deleteSubtrees, scanSubtrees } from '#features/shared/znodes/subtree/delete-subtrees.ts';
-import { describeFile, placeFile } from '#features/shared/znodes/subtree/place-file.ts';
 import { searchTree } from '#features/shared/znodes/subtree/search.ts';
-import { mergeSource, type TreeReader } from '#features/shared/znodes/subtree/target.ts';
-import { planTransfer, runTransfer, type Transfer } from '#features/shared/znodes/subtree/transfer.ts';
+import type { TreeReader } from '#features/shared/znodes/subtree/target.ts';
 import type { Reporter } from '#features/shared/znodes/tree-tasks.ts';
 import { measureLoadedTree } from '#features/shared/znodes/worker/file-usage.ts';
 import { ownerReader, searchReader, withOwnerSession } from '#features/shared/znodes/worker/owner-target.ts';
@@ -74,52 +71,7 @@ export function deleteJob(
   );
 }
 
-export function mergeJob(
-  input: JobInput<typeof backupJobs.mergeTree>,
-  reportProgress: ReportProgress,
-): JobOutcome<typeof backupJobs.mergeTree> {
-  const { live, existing, newAcl, move, compare, write } = input;
-  const reporter = jobReporter(reportProgress);
-  return withLiveTree(live, async (reader, tree) => {
-    const source = input.source === null ? null : await openSource(input.source, { hasApacheLimits: true });
-    if (source?.ok === false) return source;
-    const placed = placeSource(source?.value ?? null, input);
-    if (!placed.ok) return placed;
-    const withWarnings = (plan: RestorePlan): RestorePlan => ({
-      ...plan,
-      difference: withIncompleteWarnings(plan.difference, source === null ? [tree] : [source.value, tree]),
-    });
-    const { to } = placed.value;
-    const transfer = { ...placed.value, existing, newAcl, move, compare };
-    if (write === null) {
-      const planned = await planTransfer(reader, transfer, reporter);
-      return planned.ok
-        ? ok({ ...withWarnings(planned.value), path: to, differing: 0, source: null })
-        : planned;
-    }
-    const written = await withOwnerSession(reader, write, (target) =>
-      runTransfer(target, { ...transfer, confirm: write.confirm }, reporter),
-    );
-    if (!written.ok) return written;
-    const { plan, differing, source: deletion } = written.value;
-    return ok({ ...withWarnings(plan), path: to, differing, source: deletion });
-  });
-}
-
-/** Without a source, this is a copy within the live tree. */
-function placeSource(
-  loaded: LoadedTree | null,
-  { from, to, subtree }: JobInput<typeof backupJobs.mergeTree>,
-): Result<Pick<Transfer, 'from' | 'to'>, ApiError> {
-  if (loaded === null) return ok({ from: from ?? '/', to: to ?? '/' });
-  if (from === null) return placeFile(loaded, '', { path: to, subtree });
-  const path = resolveSourcePath(loaded, from);
-  if (!path.ok) return path;
-  const source = mergeSource(loaded, { path: path.value, origin: from });
-  return ok({ from: { ...source, description: describeFile(loaded, from) }, to: to ?? from });
-}
-
-function withLiveTree<Value>(
+export function withLiveTree<Value>(
   live: EnsembleSource,
   operation: (reader: TreeReader, tree: LoadedTree) => Outcome<Value>,
 ): Outcome<Value> {
@@ -130,7 +82,7 @@ function withLiveTree<Value>(
 }
 
 /** The job learns of a cancellation from the response to a progress message. */
-function jobReporter(reportProgress: ReportProgress): Reporter {
+export function jobReporter(reportProgress: ReportProgress): Reporter {
   const cancellation = new AbortController();
   let step: TreeJobPart['step'] = 'reading';
   let latest = { done: 0, total: 0 };

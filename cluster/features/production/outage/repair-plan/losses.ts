@@ -127,13 +127,14 @@ export function openDiscrepancies(situation: RepairSituation): readonly Discrepa
 export function historyNotes({ histories, branches }: Recovery): readonly DisplayText[] {
   const candidates = histories.filter(({ isCandidate }) => isCandidate);
   return [
-    ...branches.flatMap(({ history, paths }) =>
+    ...branches.flatMap(({ history, paths, lowerVersions = [] }) =>
       (
         [
           [messages.conflictsDropped, paths.changedInBoth],
           [messages.deletionsRepeated, paths.deleted],
           [messages.znodesOverwritten, paths.changed],
           [messages.znodesImported, paths.added],
+          [messages.versionsLower, lowerVersions],
         ] as const
       ).flatMap(([text, list]) => (list.length === 0 ? [] : text({ history, ...pathList(list) }))),
     ),

@@ -223,6 +223,8 @@ export interface OtherHistory extends Pick<ExportedHistory, 'history' | 'file'>,
   readonly paths: Readonly<Record<'added' | 'changed' | 'deleted' | 'changedInBoth', readonly string[]>>;
   /** The permissions that its import needs, and that not everyone has. */
   readonly restrictions?: readonly Restriction[];
+  /** The znodes whose data version its import cannot reach. */
+  readonly lowerVersions?: readonly string[];
 }
 
 /** What `muster recover --from` would do with the evidence. */

@@ -272,6 +272,22 @@ describe('a data version', () => {
     expect(await versionOf('/app/epoch')).toBe(3);
   });
 
+  it('is a decision in the import of another history if it is too high', async () => {
+    const lines = [
+      { format: 'muster-tree', version: 2, ensemble: 'e', zxid: '0', path: '/', chroot: '' },
+      { change: 'added', path: '/counter', expected: null },
+      { path: '/' },
+      { path: '/counter', versions: [1_001, 0] },
+      { end: true, znodes: 2 },
+    ];
+    const file = join(home, 'history.jsonl');
+    writeFileSync(file, lines.map((line) => JSON.stringify(line)).join('\n'));
+    const request = { existing: 'unchanged', confirm: null } as const;
+    expect(await importFile(file, request)).toMatchObject({ error: { facts: { reason: 'notConfirmed' } } });
+    unwrap(await importFile(file, { ...request, keepVersions: true }));
+    expect(await versionOf('/counter')).toBe(1);
+  });
+
   it.each([
     ['one that is too high', 1, 1_001],
     ['too many writes', 102, 1_000],
@@ -357,6 +373,28 @@ describe('a job that a client has deleted', () => {
     }
     await remove('/jobs');
     expect(unwrap(await importFile(file)).plan.difference).toMatchObject({ added: 5, kept: 0 });
+  });
+
+  it('stays deleted by a repeated import although it existed before the first', async () => {
+    const file = await exported('/jobs');
+    await set('/jobs/a', 'changed');
+    unwrap(await importFile(file));
+    for (const name of ['a', 'b']) await erase(`/jobs/${name}`);
+    await remove('/jobs/c');
+    unwrap(await importFile(file));
+    expect(await childrenOf('/jobs')).toEqual(['c', 'd']);
+  });
+
+  it('is not assumed if the cluster has lost the first import', async () => {
+    const file = await exported('/jobs');
+    await erase('/jobs/a');
+    const { tree } = unwrap(await targetOf().loadSource('/jobs', reporter));
+    unwrap(await importFile(file));
+    const source = unwrap(placeFile(unwrap(await loadFile(file)), '', { path: null })).from;
+    const request = { source, to: '/jobs', existing: 'keep', purpose: 'import' } as const;
+    expect(await targetOf().earlierWrites?.(request, { tree, unreadable: [] })).toMatchObject({
+      value: { deleted: new Set() },
+    });
   });
 
   it.each([

@@ -16,7 +16,7 @@ import { loadSnapshot } from './store-state.ts';
 import { loadBackup } from './stored-tree.ts';
 
 /** Limits a replay to tens of seconds. */
-const entriesMax = 2_000_000;
+const defaultEntriesMax = 2_000_000;
 /** A zxid that no backup reaches, which forces every chain to end in a member's log. */
 const unreachableZxid = zxid(Number.MAX_SAFE_INTEGER);
 
@@ -30,7 +30,12 @@ interface ReplayStart {
 /** `createObserver` is called for each attempt with its initial state. */
 export async function replayFromEarliest(
   target: ReplayTarget,
-  { directories, backups, cluster }: Omit<StateSources, 'from'>,
+  {
+    directories,
+    backups,
+    cluster,
+    entriesMax = defaultEntriesMax,
+  }: Omit<StateSources, 'from'> & { readonly entriesMax?: number },
   createObserver: (state: StoreState) => ReplayObserver,
 ): Promise<Result<StoreState, DisplayText>> {
   const problems = new Set<DisplayText>();
@@ -41,9 +46,9 @@ export async function replayFromEarliest(
   }
   const { found: archived } = await listChainBackups(backups, cluster);
   const end = target.settled?.index ?? Math.max(0, ...logs.map(({ last }) => last.index));
-  const starts = [...findStarts(logs, archived)]
-    .filter(({ index }) => end - index <= entriesMax)
-    .sort((a, b) => a.index - b.index);
+  const all = [...findStarts(logs, archived)].sort((a, b) => a.index - b.index);
+  const latest = all.findLast(({ index }) => index <= end)?.index ?? 0;
+  const starts = all.filter(({ index }) => index >= Math.min(latest, end - entriesMax));
   for (const start of starts) {
     const replayed = await replay(start, { target, logs, createObserver });
     if (replayed.ok) return replayed;

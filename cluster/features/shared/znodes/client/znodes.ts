@@ -13,6 +13,7 @@ import { createPart, createZkClient, expectKind, openAcl } from '#client/client.
 import type { ZkClientOptions } from '#client/client-options.ts';
 import type { ClientState } from '#client/session.ts';
 import type { Znodes } from '#control/console-server/ports.ts';
+import { planVersion } from '#engine/store/merge/znode-writes.ts';
 import { znodesErrors } from '#i18n/messages/znodes.en.ts';
 import { ChangeWatches } from './change-watches.ts';
 import { ChildrenPages } from './children-pages.ts';
@@ -218,7 +219,7 @@ function createWrites(
     return accepted.value ? null : znodesErrors.aboveMaxBuffer({ size: length, path });
   }
   return {
-    async create({ path, data, mode, acl: requested }) {
+    async create({ path, data, mode, acl: requested, version }) {
       const refusal = aclError(path, requested ?? []);
       if (refusal !== null) return fail(refusal);
       const chosen =
@@ -230,6 +231,12 @@ function createWrites(
       const bytes = decodeBytes(data);
       const tooLarge = await sizeError(path, bytes, acl);
       if (tooLarge !== null) return fail(tooLarge);
+      if (version !== undefined && mode === 'persistent') {
+        const raising = planVersion(path, { data: bytes, from: 0, to: version });
+        const parts = [createPart({ path, acl: acl ?? openAcl }), ...raising];
+        const created = await runRequest(path, (client) => client.multi(parts));
+        return created.ok ? ok({ path }) : created;
+      }
       const isEphemeral = mode === 'ephemeral' || mode === 'ephemeralSequential';
       const run =
         mode === 'container' || typeof mode === 'object' ? requiring('containersAndTtl') : runRequest;

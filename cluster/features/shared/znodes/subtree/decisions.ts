@@ -14,12 +14,12 @@ export function decisionsOf(
 ): readonly TreeWarning[] {
   const { existing, keepVersions, source, to } = request;
   // The import of another history repeats what clients wrote, and a local ensemble returns to its own past.
-  if (existing === 'unchanged' || (isOwner && source.origin === to)) return [];
-  const isDefault = !isOwner && keepVersions === undefined;
+  const isKnownAccess = existing === 'unchanged' || (isOwner && source.origin === to);
+  const isDefault = keepVersions === undefined;
   return warnings.filter(
     ({ kind, count }) =>
-      (kind === 'openSourceAcls' && widensAccess) ||
+      (kind === 'openSourceAcls' && widensAccess && !isKnownAccess) ||
       (isDefault && kind === 'versionsTooHigh' && keepsVersions(request)) ||
-      (isDefault && kind === 'versionWrites' && count > versionWritesMax),
+      (isDefault && !isOwner && kind === 'versionWrites' && count > versionWritesMax),
   );
 }

@@ -184,6 +184,7 @@ export function insertZnode(
           owner: isEphemeral(stat) ? anySession : noOwner,
           czxid: stat.czxid,
           mzxid: stat.mzxid,
+          pzxid: stat.pzxid,
           version: stat.version,
           aversion: stat.aversion,
           childrenCreated: childrenCreated(stat),

@@ -34,7 +34,7 @@ export function placeFile(
     const { from, to } = placement;
     const origin = isWithin(from, base) ? relativePath(from, base) : from;
     const source = mergeSource(loaded, { path: relativePath(from, root), origin });
-    const fingerprint = `${DigestSum.hex([loaded.tree.digest])} ${loaded.provenance?.zxid ?? loaded.zxid} ${from}`;
+    const fingerprint = fingerprintOf(loaded, from);
     return ok({
       from: { ...source, placement, note, fingerprint, description: describeFile(loaded, from) },
       to,
@@ -56,6 +56,9 @@ export function placeFile(
   if (loaded.unrecorded !== undefined) return place(placement, `${loaded.unrecorded}NotRecorded`);
   return place(placement, subtree === undefined && from !== root ? 'outsideChroot' : undefined);
 }
+
+export const fingerprintOf = ({ tree, provenance, zxid }: LoadedTree, path: string): string =>
+  `${DigestSum.hex([tree.digest])} ${provenance?.zxid ?? zxid} ${path}`;
 
 /** Says where the subtree at `path` of a file comes from. */
 export function describeFile({ provenance, specified, zxid }: LoadedTree, path: string): DisplayText {

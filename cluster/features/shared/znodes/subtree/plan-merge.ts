@@ -36,7 +36,7 @@ import {
   type TreeReader,
 } from './target.ts';
 import { hasTemporaryEntry, isInterimAcl } from './temporary-acl.ts';
-import { withVersions } from './versions.ts';
+import { withOwnerVersions, withVersions } from './versions.ts';
 import { warningsField } from './warnings.ts';
 import { isSystemZnode } from './znode-facts.ts';
 
@@ -75,8 +75,9 @@ export async function planMerge(
   const { tree } = destination.value;
   const newAcls = await prepareNewAcls(reader, { tree, identities: identities.value }, request);
   if (!newAcls.ok) return newAcls;
-  const earlier =
-    (purpose === 'compare' ? null : await reader.earlierWrites?.(request, tree)) ?? noEarlierWrites;
+  const known = purpose === 'compare' ? undefined : await reader.earlierWrites?.(request, destination.value);
+  if (known?.ok === false) return known;
+  const earlier = known?.value ?? noEarlierWrites;
   const context = { ...destination.value, identities: identities.value, newAcls: newAcls.value, earlier };
   const { steps, unreadable, unfinished } = await prepare(reader, request, context);
   const quotas = purpose === 'compare' ? ok(null) : await readQuotas(reader, reporter);
@@ -186,7 +187,7 @@ async function prepare(
         : mergeTrees({ ...merge, existing, onCounterLost });
     for (const step of source.undoing?.refine(planned) ?? planned) {
       if (protectsSystem && step.path !== '/' && isSpecialPath(step.path)) continue;
-      yield reader.isOwner ? step : withVersions(step, request, earlier.versions);
+      yield (reader.isOwner ? withOwnerVersions : withVersions)(step, request, earlier.versions);
     }
   }
   return { steps, unreadable, unfinished };

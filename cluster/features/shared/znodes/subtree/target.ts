@@ -100,11 +100,11 @@ export interface MergeRequest {
   readonly purpose: 'import' | 'copy' | 'move' | 'compare';
 }
 
-/** What the undo files say about the destination of a merge. */
+/** What the undo files, or the log of a local ensemble, say about the destination of a merge. */
 export interface EarlierWrites {
   /** The highest data version that each path has had, and the digest of the value at that version. */
   readonly versions: ReadonlyMap<string, { readonly version: number; readonly digest: string }>;
-  /** The paths that an earlier import of the same file has created, and that a client has deleted since. */
+  /** The paths that an earlier import of the same file has left, and that a client has deleted since. */
   readonly deleted: ReadonlySet<string>;
   /** The files or folders that cannot be read. */
   readonly unread: readonly string[];
@@ -130,7 +130,7 @@ export interface TreeReader {
   readonly mayBeApache: boolean;
   /** A local ensemble has no undo folder, because it takes backups instead. */
   readonly undoFolder?: UndoFolder | undefined;
-  readonly earlierWrites?: (request: MergeRequest, destination: Tree) => Promise<EarlierWrites>;
+  readonly earlierWrites?: (request: MergeRequest, destination: Destination) => Outcome<EarlierWrites>;
   identities(): Outcome<readonly KnownIdentity[]>;
   /** The error to report if a server is too old for container and TTL znodes. */
   extendedTypesError(): Promise<ApiError | null>;

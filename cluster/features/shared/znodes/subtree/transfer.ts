@@ -6,7 +6,7 @@ import type { Deletion, WrittenOutcome } from '#api/tree/tree-operations.ts';
 import { addUnreadable, type UnreadableZnodes } from '#api/tree/tree-unreadable.ts';
 import type { UndoRule } from '#api/tree/write-impact.ts';
 import { absolutePath, isWithin, relativePath } from '#base/path.ts';
-import { fail, ok } from '#base/result.ts';
+import { fail, ok, type Result } from '#base/result.ts';
 import { hasSameData } from '#engine/store/merge/compare-trees.ts';
 import type { MergeStep } from '#engine/store/merge/merge-trees.ts';
 import { isSession } from '#engine/store/owner.ts';
@@ -68,6 +68,8 @@ type Confirmed = Transfer & {
   readonly undo?: UndoRule;
   /** Set for a restore of one subtree of a file. */
   readonly subtree?: string | undefined;
+  /** Called once the plan is confirmed. An error prevents the writes. */
+  readonly beforeWriting?: (plan: RestorePlan) => Result<null, ApiError>;
 };
 
 /** With the rule `unchanged`, a concurrent write leads to a new plan, which keeps that write. */
@@ -111,6 +113,8 @@ async function attemptTransfer(
   if (destroys && transfer.confirm !== id) return fail(confirmationError(planned.value, transfer.confirm));
   const unsaved = await saveMerge(target, { request, merge, log }, reporter);
   if (unsaved !== null) return fail(unsaved);
+  const prepared = transfer.beforeWriting?.(merge.plan);
+  if (prepared?.ok === false) return prepared;
   reporter.step('writing');
   const applied = await applyMerge(target, { ...merge, log }, reporter);
   if (!applied.ok) return applied;

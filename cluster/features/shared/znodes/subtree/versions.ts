@@ -1,12 +1,12 @@
 /**
- * Decides which data version a merge leaves on a remote ensemble. A client cannot set a version, so the value is written
+ * Decides which data version a merge leaves. A client cannot set a version, so the value is written
  * repeatedly in one transaction. Otherwise a conditional write from before the merge could succeed again.
  */
 import type { MergeStep } from '#engine/store/merge/merge-trees.ts';
 import { planVersion } from '#engine/store/merge/znode-writes.ts';
 import { digestOf } from '#features/shared/znodes/undo/files/undo-format.ts';
 import { type EarlierWrites, type MergeRequest, recordsVersions } from './target.ts';
-import { withoutVersionWrites } from './transactions.ts';
+import { versionAfter, withoutVersionWrites } from './transactions.ts';
 
 const noData = new Uint8Array();
 
@@ -40,6 +40,20 @@ export function withVersions(
   const creation = valueWrite?.kind === 'create' ? [{ ...valueWrite, data: noData }] : [];
   const what = step.what === 'unchanged' ? 'changed' : step.what;
   return { ...step, what, wantedVersion, writes: [...creation, ...raising, ...others] };
+}
+
+/** The owner's writes already restore both versions of the source, so only a higher known version changes them. */
+export function withOwnerVersions(
+  step: MergeStep,
+  request: MergeRequest,
+  known: EarlierWrites['versions'],
+): MergeStep {
+  if (!known.has(step.path) || !step.writes.some((write) => 'data' in write)) return step;
+  const raised = withVersions(step, { ...request, keepVersions: true }, known);
+  const dataWrites = raised.writes.filter(({ kind }) => kind !== 'setAcl');
+  const aclWrites = step.writes.filter(({ kind }) => kind === 'setAcl');
+  const isRaised = versionAfter(raised, '') >= versionAfter(step, '');
+  return { ...raised, writes: isRaised ? [...dataWrites, ...aclWrites] : step.writes };
 }
 
 /** A client may have created the znode again with the same value. The source of an undo has only the values to restore. */

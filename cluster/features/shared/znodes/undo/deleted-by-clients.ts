@@ -12,6 +12,8 @@ interface Search {
   readonly isMissing: (path: string) => boolean;
   /** Whether this record created the znode that would now be created again. */
   readonly isSameZnode: (path: string, record: SavedZnode, file: FoundFile) => boolean;
+  /** The missing znodes that existed after this write if it was completed, even if it did not create them. */
+  readonly leftBy?: (file: FoundFile) => Iterable<string>;
   readonly existing: (path: string) => { readonly czxid: number; readonly digest: string } | undefined;
 }
 
@@ -19,7 +21,7 @@ interface Search {
 const emptyDigests: readonly (string | undefined)[] = [digestOf(null), digestOf(new Uint8Array())];
 
 /** If Muster's last write to a missing znode created it, another client has deleted it. */
-export async function findDeletedByClients({ files, isMissing, isSameZnode, existing }: Search) {
+export async function findDeletedByClients({ files, isMissing, isSameZnode, leftBy, existing }: Search) {
   const deleted = new Set<string>();
   const deletedByMuster = new Set<string>();
   const unread: string[] = [];
@@ -32,6 +34,8 @@ export async function findDeletedByClients({ files, isMissing, isSameZnode, exis
     for (const [path, record] of createdBy(saved, existing))
       if (isMissing(path) && !deletedByMuster.has(path) && isSameZnode(path, record, found))
         deleted.add(path);
+    if (saved.isComplete)
+      for (const path of leftBy?.(found) ?? []) if (!deletedByMuster.has(path)) deleted.add(path);
     for (const [path, { change }] of saved.znodes) if (change === 'deleted') deletedByMuster.add(path);
   }
   return { deleted, unread };

@@ -2,9 +2,14 @@
 import { absolutePath, isWithin, relativePath } from '#base/path.ts';
 import { ok } from '#base/result.ts';
 import { catchFileErrors, withFileContext } from '#control/jobs/unusable-file.ts';
-import type { Tree } from '#engine/store/tree.ts';
 import { decodeData } from '#features/shared/tree-files/worker/bundle.ts';
-import type { EarlierWrites, MergeRequest, TreeTarget } from '#features/shared/znodes/subtree/target.ts';
+import { mayBeDeletedAfter, missingSince } from '#features/shared/znodes/subtree/missing-since.ts';
+import type {
+  Destination,
+  EarlierWrites,
+  MergeRequest,
+  TreeTarget,
+} from '#features/shared/znodes/subtree/target.ts';
 import type { UndoFolder } from '#features/shared/znodes/undo/files/undo-folder.ts';
 import { digestOf, readUndoLines, type UndoLine } from '#features/shared/znodes/undo/files/undo-format.ts';
 import { findDeletedByClients } from './deleted-by-clients.ts';
@@ -17,15 +22,19 @@ const hasVersion = /^\{"path":.*"version":[1-9]/;
 
 export function withUndoFolder(target: TreeTarget, undoFolder: UndoFolder): UndoTarget {
   const withFolder = { ...target, undoFolder };
-  return { ...withFolder, earlierWrites: (request, tree) => readEarlierWrites(withFolder, request, tree) };
+  return {
+    ...withFolder,
+    earlierWrites: async (...query) => ok(await readEarlierWrites(withFolder, ...query)),
+  };
 }
 
 async function readEarlierWrites(
   target: UndoTarget,
   request: MergeRequest,
-  destination: Tree,
+  destination: Destination,
 ): Promise<EarlierWrites> {
   const { source, to, keepVersions } = request;
+  const { tree } = destination;
   const root = source.undoing?.subject ?? { path: to };
   const found = await catchFileErrors(async () => ok(await findFiles(target, mayHaveWritten(root))));
   if (!found.ok) return { versions: new Map(), deleted: new Set(), unread: [target.undoFolder.path] };
@@ -34,10 +43,13 @@ async function readEarlierWrites(
     isWithin(path, to) && source.tree.get(absolutePath(relativePath(path, to), source.path)) !== undefined;
   const { deleted, unread } = await findDeletedByClients({
     files: sinceFirstImport(files, request),
-    isMissing: (path) => inSource(path) && destination.get(path) === undefined,
-    isSameZnode: (_path, _record, file) => isSameImport(file, request),
+    isMissing: (path) => inSource(path) && tree.get(path) === undefined,
+    isSameZnode: (path, _record, file) =>
+      isSameImport(file, request) && mayBeDeletedAfter(file.header.zxid, path, tree),
+    leftBy: (file) =>
+      isSameImport(file, request) ? missingSince(file.header.zxid, request, destination) : [],
     existing(path) {
-      const znode = destination.get(path);
+      const znode = tree.get(path);
       return znode && { czxid: znode.czxid, digest: digestOf(znode.data) };
     },
   });

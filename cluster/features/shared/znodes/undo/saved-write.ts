@@ -30,6 +30,8 @@ export interface SavedWrite {
    * the write did not reach.
    */
   readonly isEnded: boolean;
+  /** Whether the write has ended with a response for every znode. */
+  readonly isComplete: boolean;
   /** In the order of the records, which is that of the writes for the znodes that the write creates. */
   readonly znodes: ReadonlyMap<string, SavedZnode>;
   /** The znodes whose writes a server has confirmed. */
@@ -80,11 +82,12 @@ export async function readSavedWrite(file: string): Promise<SavedWrite> {
       });
     }
   });
+  const isComplete = Number.isFinite(write.lastZxid) && [...znodes.keys()].every((path) => sent.has(path));
   if (write.isEnded) for (const path of znodes.keys()) if (!sent.has(path)) znodes.delete(path);
   // An end without a zxid follows a request that got no response.
   if (write.isEnded && write.lastZxid === Number.POSITIVE_INFINITY)
     for (const path of lastSent) sent.delete(path);
-  return write;
+  return { ...write, isComplete };
 }
 
 /** Calls `take` with the old value of each path that `isWanted` selects. Throws like `readSavedWrite`. */

@@ -54,6 +54,7 @@ function decide(
       zxid: writeZxid,
       lastZxid: writeZxid + 5,
       isEnded: true,
+      isComplete: true,
       znodes: new Map([['/app/a', saved]]),
       confirmed: new Set(),
     },

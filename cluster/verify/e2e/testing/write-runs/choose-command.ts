@@ -9,6 +9,8 @@ import type { Operation } from './write-rules.ts';
 
 export interface Command extends Operation {
   readonly words: readonly string[];
+  /** The paths that an import or a restore in place has in its source. */
+  readonly paths?: readonly string[];
 }
 
 export interface Source {
@@ -87,7 +89,12 @@ function fieldsOf(
         name === 'import' ? top : random.pick([...saved.keys()].filter((it) => it.split('/').length < 5));
       const words = name === 'import' ? ['import', file] : ['backup', 'restore', file, '--path', part];
       const versions = new Map([...saved].map(([at, { version }]) => [at, version]));
-      return { words, key: `${file}${part}`, versions };
+      return {
+        words,
+        key: `${file}${part}`,
+        versions,
+        paths: [...saved.keys()].filter((it) => isWithin(it, part)),
+      };
     }
     case 'import to a path': {
       const { file } = random.pick(exports);

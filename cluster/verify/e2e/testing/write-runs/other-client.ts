@@ -62,7 +62,7 @@ export class OtherClient {
     const preferred = paths.filter((path) => tree.get(path)?.children === 0);
     const path = random.pick(preferred.length > 0 ? preferred : all.length > 0 ? all : [root]);
     const { children = 0, open = 0 } = tree.get(path) ?? {};
-    const choice = random.below(4);
+    const choice = random.below(preferred.length > 0 ? 3 : 4);
     if (children === 0 && path !== root && choice < 2) {
       await expectSuccess(this.#client.delete({ path }));
       this.#rules.consume(path);

@@ -19,6 +19,8 @@ export interface Operation {
   readonly versions?: ReadonlyMap<string, number>;
   /** The znodes of which the confirmed preview has said that an undo cannot put them back. */
   readonly exceptions?: readonly string[];
+  /** The znodes of which the confirmed preview has said that it opens them. */
+  readonly opened?: readonly string[];
 }
 
 export type Rule = 'access' | 'version' | 'undo' | 'deleted';
@@ -43,6 +45,8 @@ export class WriteRules {
   readonly #creators = new Map<string, Operation>();
   /** The operation and path of each znode that the other client has deleted, as `KEY PATH`. */
   readonly #consumed = new Set<string>();
+  /** By the key of an import: the znodes of its source that Muster has not deleted since. */
+  readonly #imported = new Map<string, readonly string[]>();
 
   constructor(undoFolder: string) {
     this.#undoFolder = undoFolder;
@@ -60,8 +64,21 @@ export class WriteRules {
     }
   }
 
+  /** An import has written something and succeeded, so its repetition must not create these znodes either. */
+  addImported({ key }: Operation, paths: readonly string[]): void {
+    this.#imported.set(key, paths);
+  }
+
+  /** Counts the deleted znodes that a finished command has left out. `judge` reports those that it brings back. */
+  countLeftOut(operation: Operation, tree: ObservedTree): void {
+    for (const key of keysOf(operation))
+      for (const entry of this.#consumed)
+        if (entry.startsWith(`${key} `) && !tree.has(entry.slice(key.length + 1))) this.judged.deleted += 1;
+  }
+
   /** The other client has deleted this znode. */
   consume(path: string): void {
+    for (const [key, paths] of this.#imported) if (paths.includes(path)) this.#consumed.add(`${key} ${path}`);
     const { key, moves } = this.#creators.get(path) ?? {};
     this.#creators.delete(path);
     if (moves && isWithin(path, moves.to))
@@ -75,7 +92,8 @@ export class WriteRules {
       const isNew = old?.czxid !== now.czxid;
       if (!isNew && old.version === now.version && old.acl.join() === now.acl.join()) continue;
       const report = this.#reporter(operation, path);
-      this.#judgeAccess({ now, protection: isNew ? after.get(parentPath(path)) : old, isNew }, report);
+      if (operation.opened?.includes(path)) this.#secrets.delete(now.value);
+      else this.#judgeAccess({ now, protection: isNew ? after.get(parentPath(path)) : old, isNew }, report);
       if (old?.version !== now.version) this.#judgeVersion({ path, now, operation }, report);
       if (isNew) this.#judgeCreation(path, operation, report);
     }
@@ -117,11 +135,7 @@ export class WriteRules {
   }
 
   #judgeCreation(path: string, operation: Operation, report: Report): void {
-    const { key, undoesMove } = operation;
-    const keys = [
-      ...(/import|restore|undo/.test(operation.name) ? [key] : []),
-      ...(undoesMove ? [undoesMove] : []),
-    ];
+    const keys = keysOf(operation);
     const hasDeletions = [...this.#consumed].some((entry) => keys.some((it) => entry.startsWith(`${it} `)));
     if (hasDeletions)
       report(
@@ -151,6 +165,11 @@ export class WriteRules {
   /** After a deletion by Muster, an earlier deletion by the other client is no longer the last one. */
   #noteDeletion(path: string): void {
     this.#creators.delete(path);
+    for (const [key, paths] of this.#imported)
+      this.#imported.set(
+        key,
+        paths.filter((it) => it !== path),
+      );
     for (const entry of this.#consumed) if (entry.endsWith(` ${path}`)) this.#consumed.delete(entry);
   }
 
@@ -169,5 +188,11 @@ export class WriteRules {
     return lines.map((line) => JSON.parse(line));
   }
 }
+
+/** The keys of the earlier operations that this one repeats or reverses. */
+const keysOf = ({ name, key, undoesMove }: Operation): readonly string[] => [
+  ...(/import|restore|undo/.test(name) ? [key] : []),
+  ...(undoesMove ? [undoesMove] : []),
+];
 
 type Report = (rule: Rule, isViolated: boolean, problem: string) => void;

@@ -114,13 +114,15 @@ export class WriteRun {
     const before = await this.#observe();
     const attempt = () => this.#attempt(command, { login, interruption });
     await (random.below(10) === 0 ? this.#withoutUndoFolder(attempt) : attempt());
-    const created = [...(await this.#observe()).keys()].filter((path) => !before.has(path));
-    for (let left = random.below(3); left > 0; left -= 1) await this.#work(created);
-    const isRepeatable = /import|restore|undo/.test(command.name) && created.length > 0;
+    const written = [...(await this.#observe()).keys()].filter(
+      (path) => !before.has(path) || command.paths?.includes(path),
+    );
+    const isRepeatable = /import|restore|undo/.test(command.name) && written.length > 0;
+    for (let left = random.below(3) + Number(isRepeatable); left > 0; left -= 1) await this.#work(written);
     if (interruption !== null || isRepeatable) await this.#attempt(command, { login, interruption: null });
   }
 
-  /** The operator confirms a plan unless it says that it opens a znode to everyone. */
+  /** The operator declines half of the plans that open znodes to everyone, and those that do not name them all. */
   async #attempt(
     command: Command,
     use: { readonly login: Login; readonly interruption: Interruption | null },
@@ -131,11 +133,15 @@ export class WriteRun {
     const plan = first.output?.dryRun ? first.output.id : first.output?.error?.facts?.plan;
     if (plan === undefined) return;
     const preview = first.output.dryRun ? first : await this.#execute([...words, '--dry-run']);
-    if (preview.output?.impact?.opened > 0) this.steps.push('  declined');
+    const { warnings = [] }: { warnings?: TreeWarning[] } = preview.output?.difference ?? preview.output;
+    const named = (kinds: RegExp) => warnings.flatMap(({ kind, paths }) => (kinds.test(kind) ? paths : []));
+    const opened = named(/^open/);
+    const count = preview.output?.impact?.opened ?? 0;
+    if (count > opened.length || (count > 0 && this.#random.below(2) === 0)) this.steps.push('  declined');
     else {
-      const { warnings = [] }: { warnings?: TreeWarning[] } = preview.output?.difference ?? preview.output;
-      const exceptions = warnings.flatMap(({ kind, paths }) => (kind === 'notSaved' ? paths : []));
-      await this.#runJudged({ ...command, exceptions }, [...words, '--confirm', plan], use.interruption);
+      if (count > 0) this.covered.push('confirmed opening');
+      const confirmed = { ...command, exceptions: named(/^notSaved$/), opened };
+      await this.#runJudged(confirmed, [...words, '--confirm', plan], use.interruption);
     }
   }
 
@@ -158,6 +164,9 @@ export class WriteRun {
     });
     const { error } = result.output ?? {};
     this.steps.push(`  exit ${result.code} ${error?.facts?.reason ?? error?.code ?? ''}`);
+    if (result.output?.dryRun === false) this.rules.countLeftOut(command, await this.#observe());
+    if (result.code === 0 && result.output?.undo && command.paths)
+      this.rules.addImported(command, command.paths);
     const folder = join(this.#home, 'undo');
     for (const name of existsSync(join(folder, '.')) && !existsSync(`${folder}-saved`)
       ? readdirSync(folder)

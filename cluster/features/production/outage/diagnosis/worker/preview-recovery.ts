@@ -10,7 +10,7 @@ import type { OtherHistory } from '#features/production/outage/repair-plan/situa
 import { type Comparison, compareCopies } from '#features/shared/copies/compare-copies.ts';
 import { exportName, otherBranches } from '#features/shared/copies/export-branch.ts';
 import { mustBeKept } from '#features/shared/copies/find-uncommitted.ts';
-import { findRestrictions } from '#features/shared/copies/import-permissions.ts';
+import { findLowerVersions, findRestrictions } from '#features/shared/copies/import-permissions.ts';
 import { scanPaths } from '#features/shared/copies/scan-copies.ts';
 import { historyLetter } from '#features/shared/copies/select-state.ts';
 import type { ProtocolFacts } from '#features/shared/copies/server-facts.ts';
@@ -81,12 +81,14 @@ async function historiesToImport(
   for await (const { history, last, tree, changes, paths } of otherBranches(comparison)) {
     const summary = kept.find(({ id }) => id === history);
     if (summary === undefined || Object.values(paths).flat().length === 0) continue;
+    const trees = { kept: comparison.tree.imported.tree, written: tree };
     branches.push({
       history,
       file: exportName(comparison, exportFile, history),
       endId: endIdOf(last, summary.lastTimeMs ?? 0),
       paths,
-      restrictions: findRestrictions(changes, { kept: comparison.tree.imported.tree, written: tree }),
+      restrictions: findRestrictions(changes, trees),
+      lowerVersions: findLowerVersions(changes, trees),
     });
   }
   return branches;

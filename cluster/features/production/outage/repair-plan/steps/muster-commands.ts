@@ -21,12 +21,14 @@ export const exportArguments = (file: string, connection: string) => [
   connection,
 ];
 
+/** The choice of the import has named the versions that are too high, so `--keep-versions` need not ask again. */
 export const importArguments = (file: string, connection: string) => [
   'import',
   file,
   ...forWriting(connection),
   '--existing',
   'unchanged',
+  '--keep-versions',
 ];
 
 const snapCountOf = ({ members }: RepairSituation) => Math.max(...members.map(({ snapCount }) => snapCount));
