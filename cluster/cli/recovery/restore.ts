@@ -48,7 +48,7 @@ import {
   toCliFailure,
   usageFailure,
 } from '../shared/outcome.ts';
-import { type Output, withInput, withOutput } from '../shared/streams.ts';
+import { type Output, withInput, withOutput, withReplaceOption } from '../shared/streams.ts';
 import { finishTreeJob, type TreeOptions, withTree, withTreeOptions } from '../shared/tree-job.ts';
 import {
   deletionLines,
@@ -100,7 +100,7 @@ export function addRestoreCommands(program: Command): void {
     .option('--recreate', recreateHelp)
     .addHelpText('after', restoreHelp)
     .action(restore);
-  withFileOptions(withTreeOptions(program.command('export')), { hasPast: true })
+  withReplaceOption(withFileOptions(withTreeOptions(program.command('export')), { hasPast: true }))
     .description('export a subtree as JSON lines')
     .argument('<path>', 'absolute path')
     .argument('<file>', 'output file, compressed if it ends in .gz, or - for standard output')
@@ -315,7 +315,7 @@ async function exportTree(path: string, output: Output, options: ExportOptions):
   const from = { backup, upTo: zxidLimitOf(options) };
   if (options.connection !== undefined && (from.backup ?? from.upTo) !== null)
     return reportFailure(noRemoteHistory, formatOf(options));
-  const request = { path, file: output.file, replace: true };
+  const request = { path, file: output.file, replace: output.replace };
   const print = async (written: Result<ExportOutcome, CliFailure>) => {
     if (!written.ok) return written;
     const { znodes, skipped, sizeBytes, zxid, unreadable, incomplete } = written.value;

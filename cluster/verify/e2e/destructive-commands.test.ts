@@ -202,12 +202,15 @@ describe('a file', () => {
     expect(readFileSync(file)).toEqual(readFileSync(join(dataFolder, 'backups', backup)));
   });
 
-  it.each(['backup take --to'])('is replaced by "%s" only with --replace', async (line) => {
-    expect(await refusalOf(...line.split(' '), file)).toBe('fileExists');
-    expect(readFileSync(file, 'utf8')).toBe('notes');
-    await succeed(...line.split(' '), file, '--replace');
-    expect(readFileSync(file, 'utf8')).not.toBe('notes');
-  });
+  it.each(['export /', 'export --connection prod /', 'backup take --to'])(
+    'is replaced by "%s" only with --replace',
+    async (line) => {
+      expect(await refusalOf(...line.split(' '), file)).toBe('fileExists');
+      expect(readFileSync(file, 'utf8')).toBe('notes');
+      await succeed(...line.split(' '), file, '--replace');
+      expect(readFileSync(file, 'utf8')).not.toBe('notes');
+    },
+  );
 
   it('is never replaced by an export that reads it', async () => {
     const backup = join(home, 'copy.gz');
@@ -225,7 +228,7 @@ describe('a file', () => {
       [join(dataDirectory(1), 'identity')],
     ])
       expect(await refusalOf('export', '/', ...args)).toBe('outputInInput');
-    await succeed('export', '/', file, '--dir', backup);
+    await succeed('export', '/', file, '--dir', backup, '--replace');
   });
 
   it('is out of reach of uploads and downloads', async () => {

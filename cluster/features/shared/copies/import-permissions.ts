@@ -1,4 +1,4 @@
-/** Finds what limits the import of another history: the permissions that it needs, and the versions that it cannot reach. */
+/** Finds the permissions that the import of another history needs, and the versions that it cannot reach. */
 import { grants, type Permission } from '#api/tree/acl.ts';
 import { repeatedWritesMax } from '#base/limits.ts';
 import { parentPath } from '#base/path.ts';

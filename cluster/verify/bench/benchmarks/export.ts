@@ -227,7 +227,8 @@ function readingsOf(subject: string, { durationMs, clientMs, serverMs }: Times):
 }
 
 async function exportTree(tree: ServedTree) {
-  const { output, ...usage } = await runMuster(tree, ['export', root, join(tree.folder, 'tree.jsonl')]);
+  const file = join(tree.folder, 'tree.jsonl');
+  const { output, ...usage } = await runMuster(tree, ['export', root, file, '--replace']);
   if (output.znodes !== tree.znodes) throw new Error(`the export is incomplete: ${JSON.stringify(output)}`);
   return usage;
 }

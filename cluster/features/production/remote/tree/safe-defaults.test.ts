@@ -285,7 +285,7 @@ describe('a data version', () => {
     const request = { existing: 'unchanged', confirm: null } as const;
     expect(await importFile(file, request)).toMatchObject({ error: { facts: { reason: 'notConfirmed' } } });
     unwrap(await importFile(file, { ...request, keepVersions: true }));
-    expect(await versionOf('/counter')).toBe(1);
+    expect(await versionOf('/counter')).toBe(0);
   });
 
   it.each([

@@ -17,6 +17,7 @@ export const exportArguments = (file: string, connection: string) => [
   'export',
   '/',
   file,
+  '--replace',
   '--connection',
   connection,
 ];
