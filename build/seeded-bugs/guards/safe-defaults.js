@@ -138,7 +138,7 @@ export const bugs = [
     edits: [
       {
         file: `${znodes}/undo/deleted-by-clients.ts`,
-        original: 'wasApplied ? unanswered : []',
+        original: 'mayBeApplied ? unanswered : []',
         replacement: '[]',
       },
     ],
@@ -211,5 +211,17 @@ export const bugs = [
       },
     ],
     tests: localTests,
+  },
+  {
+    name: 'unanswered-creation-is-repeated',
+    breaks: 'a repetition leaves out a znode that may have been created and deleted',
+    edits: [
+      {
+        file: `${znodes}/undo/deleted-by-clients.ts`,
+        original: 'return !allowed.includes(false);',
+        replacement: 'return false;',
+      },
+    ],
+    tests: defaultsTests,
   },
 ];

@@ -31,7 +31,7 @@ export const subtreeWarningMessages = defineMessages('subtreeWarning', {
   changedSince:
     'Znodes that are not put back, because they, their parents or their children have changed since: {count} ({paths}).',
   deletedSince:
-    'Znodes that are not created again, because a client has deleted them since they were last written: {count} ({paths}).',
+    'Znodes that are not created again, because a client has, or may have, deleted them since they were last written: {count} ({paths}).',
   undoFilesUnread:
     'Undo files cannot be read, so the versions and deletions that they record are not considered: {paths}.',
   undoDenied: 'Znodes that are not put back, because an ACL denies it to this session: {count} ({paths}).',

@@ -24,7 +24,7 @@ export const subtreeWarning: Translation<typeof subtreeWarningMessages> = {
   notSaved: '因缺少 READ 和 ADMIN 权限而读不到值或 ACL、撤销时无法恢复的 Znode：{count} 个（{paths}）。',
   ephemeralsDeleted: '撤销时无法恢复的临时节点：{count} 个（{paths}）。',
   changedSince: '自身、父节点或子节点此后已被修改、因而不会恢复的 Znode：{count} 个（{paths}）。',
-  deletedSince: '上次写入后已被客户端删除、因而不会再次创建的 Znode：{count} 个（{paths}）。',
+  deletedSince: '上次写入后已被（或可能已被）客户端删除、因而不会再次创建的 Znode：{count} 个（{paths}）。',
   undoFilesUnread: '无法读取撤销文件，因此不会考虑其中记录的版本号和删除：{paths}。',
   undoDenied: '因 ACL 拒绝本会话而不会恢复的 Znode：{count} 个（{paths}）。',
   undoNotEnded:

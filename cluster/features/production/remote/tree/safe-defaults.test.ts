@@ -417,6 +417,18 @@ describe('a job that a client has deleted', () => {
     },
   );
 
+  it.each([[['/jobs/a']], [['/jobs/a', '/jobs']]])(
+    'stays deleted if its transaction had no response, and has left no value (%j)',
+    async (deleted) => {
+      const file = await exported('/jobs');
+      await remove('/jobs');
+      await importFile(file, {}, asAnn(lostAt(0, 'unanswered')));
+      for (const path of deleted) await erase(path);
+      unwrap(await importFile(file));
+      expect(await read('/jobs/a')).toBe('noNode');
+    },
+  );
+
   it('does not keep the repetition from passing the numbers of the other jobs', async () => {
     const next = async (root: string) =>
       (await sessions.ann.create({ path: `${root}/job-`, mode: 'persistentSequential' })).ok;

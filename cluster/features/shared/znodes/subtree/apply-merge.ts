@@ -5,7 +5,7 @@
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { ApiError, Outcome } from '#api/errors.ts';
-import { isWithin } from '#base/path.ts';
+import { isWithin, parentPath } from '#base/path.ts';
 import { fail, ok } from '#base/result.ts';
 import type { ClientPromise, ZkClient } from '#client/client.ts';
 import type { MergeStep } from '#engine/store/merge/merge-trees.ts';
@@ -22,6 +22,7 @@ import type { TreeTarget } from './target.ts';
 import { allowsCompletion, interimAclOf, temporaryEntriesOf, withTemporaryEntries } from './temporary-acl.ts';
 import { fitsPacket, multiBytes, packetBytes, transactionsOf } from './transactions.ts';
 import type { UndoLog } from './undo-log.ts';
+import { childrenDeleted } from './znode-facts.ts';
 
 const aclsPerBatch = 128;
 const conflicts: ReadonlySet<string> = new Set(['badVersion', 'nodeExists', 'noNode', 'notEmpty']);
@@ -174,10 +175,27 @@ class MergeWriter {
     if (signal.aborted) return backupErrors.cancelled();
     const stopped = (await this.#findChange(existing)) ?? (await this.#setInterimAcls(batch));
     if (stopped !== null || writes.length === 0) return stopped;
-    const created = batch.findLast(({ counts, expected }) => counts === 'znode' && expected === undefined);
-    if (created !== undefined) this.#merge.log.sending(created.path);
+    const unannounced = await this.#announce(batch);
+    if (unannounced !== null) return unannounced;
     const sent = await request('/', (client) => sendWrites(client, writes));
     return sent.ok ? null : asConflict(sent.error);
+  }
+
+  /** Tells the undo file what a repetition needs if the response never arrives. */
+  async #announce(batch: readonly Transaction[]): Promise<ApiError | null> {
+    const { log } = this.#merge;
+    const created = batch.filter(({ counts, expected }) => counts === 'znode' && expected === undefined);
+    const [first, last] = [created[0], created.at(-1)];
+    if (first === undefined || last === undefined || !log.isSaving) return null;
+    const path = parentPath(first.path);
+    const read = await this.#target.request(path, (client) => client.exists(path));
+    if (!read.ok && read.error.code !== 'noAuth') return read.error;
+    const stat = read.ok ? read.value : null;
+    log.sending(
+      last.path,
+      stat ? { path, czxid: stat.czxid, childrenDeleted: childrenDeleted(stat) } : undefined,
+    );
+    return null;
   }
 
   async #setInterimAcls(batch: readonly Transaction[]): Promise<ApiError | null> {

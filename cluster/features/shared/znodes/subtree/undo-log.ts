@@ -4,7 +4,11 @@ import type { TreeWarning } from '#api/tree/tree-warnings.ts';
 import type { UndoRule } from '#api/tree/write-impact.ts';
 import { rootPath } from '#base/path.ts';
 import { fail, ok } from '#base/result.ts';
-import type { UndoRecord, WriteSubject } from '#features/shared/znodes/undo/files/undo-format.ts';
+import type {
+  ParentState,
+  UndoRecord,
+  WriteSubject,
+} from '#features/shared/znodes/undo/files/undo-format.ts';
 import { deleteSurplus } from '#features/shared/znodes/undo/files/undo-space.ts';
 import { UndoWriter } from '#features/shared/znodes/undo/files/undo-writer.ts';
 import { bulkWriteErrors } from '#i18n/messages/bulk-write.en.ts';
@@ -19,7 +23,7 @@ export interface UndoLog {
   /** A write calls this before its first request, and stops if the result is an error. */
   commit(): Promise<ApiError | null>;
   /** A write calls this before a transaction, with the last znode that it creates. */
-  sending(path: string): void;
+  sending(path: string, parent?: ParentState): void;
   /** A write calls this for the znodes whose requests were applied, or may have been. */
   sent(paths: readonly string[], outcome?: { readonly isConfirmed: boolean }): void;
 }
@@ -71,7 +75,7 @@ export async function withUndoLog<Value>(
       return writer.problem === null;
     },
     save: (record) => writer.save(record),
-    sending: (path) => writer.sending(path),
+    sending: (path, parent) => writer.sending(path, parent),
     sent: (paths, outcome) => writer.sent(paths, outcome),
     async commit() {
       await writer.commit();

@@ -26,3 +26,5 @@ export function matchesAcl(current: readonly Acl[], acl: readonly Acl[]): boolea
     ? isSameAcl(maskAcl(current), maskAcl(acl))
     : isSameAcl(current, acl);
 }
+
+export const childrenDeleted = (stat: Stat): number => childrenCreated(stat) - stat.numChildren;

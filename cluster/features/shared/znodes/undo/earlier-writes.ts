@@ -48,6 +48,8 @@ async function readEarlierWrites(
       isSameImport(file, request) && mayBeDeletedAfter(file.header.zxid, path, tree),
     leftBy: (file) =>
       isSameImport(file, request) ? missingSince(file.header.zxid, request, destination) : [],
+    // The import of another history reports success without a deleted znode, so it must be sure of the deletion.
+    request: request.existing === 'unchanged' ? null : target.request,
     existing(path) {
       const znode = tree.get(path);
       return znode && { czxid: znode.czxid, digest: digestOf(znode.data) };

@@ -75,6 +75,7 @@ export class LaterWrites {
         isSingle ? isMissing(header.path) : header.operation !== 'acl',
       ),
       isMissing,
+      request: this.#target.request,
       isSameZnode: (path, { value }) => value?.digest === saved.znodes.get(path)?.old?.digest,
       existing(path) {
         const { stat, digest = '' } = current.get(path) ?? {};

@@ -5,7 +5,12 @@ import { openAcl } from '#engine/store/acl.ts';
 import type { Acl, Stat } from '#engine/store/records.ts';
 import { parseAcl } from '#features/shared/tree-files/worker/acl-text.ts';
 import { decodeData } from '#features/shared/tree-files/worker/bundle.ts';
-import { digestOf, readUndoLines, type UndoRecord } from '#features/shared/znodes/undo/files/undo-format.ts';
+import {
+  digestOf,
+  type ParentState,
+  readUndoLines,
+  type UndoRecord,
+} from '#features/shared/znodes/undo/files/undo-format.ts';
 
 /** A record without its old value, which is read only if the undo must put it back. */
 export interface SavedZnode extends Pick<UndoRecord, 'change' | 'value' | 'isEphemeral'> {
@@ -38,6 +43,7 @@ export interface SavedWrite {
   readonly confirmed: ReadonlySet<string>;
   /** The last znode that the write's last transaction was to create, if it has created any. */
   readonly lastAnnounced?: string;
+  readonly lastParent?: ParentState | undefined;
 }
 
 const hasOldValue = ({ change, value }: UndoRecord): boolean => change === 'deleted' || value !== undefined;
@@ -59,7 +65,8 @@ export async function readSavedWrite(file: string): Promise<SavedWrite> {
   await readUndoLines(file, (line) => {
     if ('format' in line) write.zxid = line.zxid;
     else if ('end' in line) Object.assign(write, { isEnded: true, lastZxid: line.zxid ?? write.lastZxid });
-    else if ('sending' in line) Object.assign(write, { lastAnnounced: line.sending });
+    else if ('sending' in line)
+      Object.assign(write, { lastAnnounced: line.sending, lastParent: line.parent });
     else if ('sent' in line) {
       lastSent = line.sent;
       for (const path of line.sent) sent.add(path);

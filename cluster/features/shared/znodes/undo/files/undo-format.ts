@@ -4,7 +4,7 @@
  *   {"format":"muster-undo","version":2,"cluster":["zk-1:2181"],"operation":"restore","path":"/app",…}
  *   {"path":"/app/a","change":"deleted","old":{"text":"on","version":3,"aversion":0,"sequence":0}}
  *   {"path":"/app/b","change":"created","value":{"digest":"…","version":0},"acl":{"version":0}}
- *   {"sending":"/app/b"}
+ *   {"sending":"/app/b","parent":{"path":"/app","czxid":…,"childrenDeleted":0}}
  *   {"sent":["/app/a","/app/b"]}
  *   {"end":true,"zxid":4294967338}
  *
@@ -80,10 +80,17 @@ const undoRecord = z.strictObject({
 });
 export type UndoRecord = z.infer<typeof undoRecord>;
 
+/**
+ * The parent of the first znode that a transaction creates, just before that transaction. If it has lost too few
+ * children since, the transaction was not applied.
+ */
+const parentState = z.strictObject({ path: z.string(), czxid: z.number(), childrenDeleted: z.number() });
+export type ParentState = z.infer<typeof parentState>;
+
 const undoLine = z.union([
   undoRecord,
   /** Precedes a transaction that creates the znodes of the records up to this path. */
-  z.strictObject({ sending: z.string() }),
+  z.strictObject({ sending: z.string(), parent: parentState.optional() }),
   z.strictObject({ sent: z.array(z.string()) }),
   /** `zxid` is the last transaction after the write, or null if the connection was lost. */
   z.strictObject({ end: z.literal(true), zxid: z.number().nullable() }),

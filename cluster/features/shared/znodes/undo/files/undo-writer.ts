@@ -6,7 +6,7 @@ import { renameDurably } from '#engine/runtime/durable-file.ts';
 import { errorText } from '#i18n/error.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import type { UndoFolder } from './undo-folder.ts';
-import type { UndoHeader, UndoLine, UndoRecord } from './undo-format.ts';
+import type { ParentState, UndoHeader, UndoLine, UndoRecord } from './undo-format.ts';
 
 /** The buffer is small enough for its lines to be freed in the young generation of the heap. */
 const charactersPerWrite = 128 * 1024;
@@ -65,9 +65,9 @@ export class UndoWriter {
   }
 
   /** Announces a transaction by the last znode that it creates, in case its response never arrives. */
-  sending(path: string): void {
+  sending(path: string, parent?: ParentState): void {
     if (!this.#isCommitted) return;
-    this.#append({ sending: path });
+    this.#append({ sending: path, parent });
     this.#flush();
   }
 
