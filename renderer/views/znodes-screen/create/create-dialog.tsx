@@ -96,11 +96,11 @@ export function CreateDialog(props: {
           if (isReady) void create();
         }}
       >
+        {former && !former.acl && <p className="text-warn">{t('create.formerAclUnknown')}</p>}
+        {former && !former.version && <p className="text-warn">{t('create.formerVersionLost')}</p>}
         <NameField form={form} onChange={(name) => setForm({ ...form, name })} />
         <KindFields form={form} onChange={(change) => setForm({ ...form, ...change })} />
         <DataFields content={content} onChange={setContent} />
-        {former && !former.acl && <p className="text-warn">{t('create.formerAclUnknown')}</p>}
-        {former && !former.version && <p className="text-warn">{t('create.formerVersionLost')}</p>}
         <AclFields proposed={proposed} rows={acl} onChange={setAcl} />
         <DialogButtons>
           {acl === null && proposed?.refusal && (
