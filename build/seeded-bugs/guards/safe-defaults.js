@@ -3,7 +3,7 @@
 const znodes = 'cluster/features/shared/znodes';
 const defaultsTests = ['cluster/features/production/remote/tree/safe-defaults.test.ts'];
 const importTests = ['cluster/features/production/remote/tree/imports.test.ts'];
-const localTests = ['cluster/verify/e2e/tree.process.test.ts'];
+const localTests = ['cluster/features/practice/tree/worker/merge-job.test.ts'];
 const undoTests = [`${znodes}/undo/undo.test.ts`];
 
 /** @type {readonly import('../mutation.js').GuardBug[]} */
