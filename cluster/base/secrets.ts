@@ -48,27 +48,32 @@ const unquoted: readonly SecretForm[] = [
 const value = [...quoted, bytes, ...unquoted];
 const userKey = String.raw`\buser_[\w.@-]{1,100}`;
 
-export const privateKeyStart = '-----BEGIN [A-Z ]*PRIVATE KEY-----';
+export const privateKeyStart = '-----BEGIN [A-Z ]*PRIVATE KEY[A-Z ]*-----';
 
 /** These can span lines. A filter that reads one line at a time has `continuedSecrets` for them. */
 const multilineSecrets: readonly SecretRule[] = [
   [privateKeyStart, '(?:(?!-----END)[^])+'],
-  [String.raw`(?:${secretKey}|${userKey})(?:\s*=[ \t]*\n|[ \t]*\n\s*=)\s*`, ...quoted],
+  [String.raw`(?:${secretKey}|${userKey})(?:\s*=[ \t\r]*\n|[ \t\r]*\n\s*=)\s*`, ...quoted],
 ];
 
 const namedSecrets: readonly SecretRule[] = [
-  // Hadoop's XML, Kubernetes' environment list, and plain XML.
+  // A name and a value in separate fields, as in Hadoop's XML and Kubernetes' environment list, and plain XML.
   [String.raw`${secretKey}</name>\s*<value>`, '[^<]+'],
-  [String.raw`${secretKey}"?,?\s+"?value"?: *`, ...quoted, '.+'],
-  [String.raw`<[\w.-]{0,60}${secretKey}>`, ['[^<]+', '</']],
+  [String.raw`${secretKey}[\\"',\s]+value[\\"']* ?[:=] *`, ...quoted, '.+'],
+  ['"value": ?', [String.raw`"(?:\\.|[^"\\\n])*"`, String.raw`, ?"name": ?"[\w.-]{0,60}${secretKey}`]],
+  [String.raw`<[\w.-]{0,60}${secretKey}>`, ['[^<]+', '</'], '<!.*]]>'],
+  [`${secretKey}["']>`, ['[^<]+', '</']],
   // A command of zkCli.sh or of Muster that writes a znode with such a name.
   [String.raw`\b(?:set|create)(?: +-\w+)* +/\S{0,200}${secretKey} +`, ...quoted, String.raw`[^\s-]\S*`],
   // A line of a configuration file.
   [String.raw`^[ \t]*[\w.-]{0,100}${secretKey}[ \t]*=[ \t]*`, String.raw`[^"'\s].*`],
-  // Settings, JVM flags, JAAS entries, JSON, HTTP headers and ZooKeeper's "NAME set to VALUE".
-  [String.raw`${secretKey}\\?["']?(?:[ \t]*=[ \t]*| set to )`, ...value],
-  [String.raw`${pathKey}${secretKey}\\?["']?[ \t]*:[ \t]*`, ...value],
-  [String.raw`(?:^|[\s=])-[\w.-]{0,60}${secretKey} +`, ...quoted, String.raw`[^\s-]\S*`],
+  // Settings, JVM flags, JAAS entries, JSON, HTTP headers and ZooKeeper's "NAME set to VALUE". JSON and URLs may escape
+  // the equals sign, and each level of nested JSON adds backslashes.
+  [String.raw`${secretKey}\\*["']?(?:[ \t]*=[ \t]*|\\+u003d|[^\w\s]3D| set to )`, ...value],
+  [String.raw`${pathKey}${secretKey}\\*["']?[ \t]*:[ \t]*`, ...value],
+  // An option on a command line, or in a list of arguments.
+  [String.raw`(?:^|[\s="'])-[\w.-]{0,60}${secretKey}(?: +|\\*["'], ?)`, ...quoted, String.raw`[^\s-]\S*`],
+  ['Invalid value ', [String.raw`\S+`, String.raw` for configuration [\w.-]{0,60}${secretKey}`]],
   [String.raw`^[ \t]*[\w-]{1,60}\.[\w.-]{0,60}${secretKey}[ \t]+`, [String.raw`[^\s=:]\S*`, '$']],
 ];
 
@@ -78,6 +83,14 @@ const labelledSecrets: readonly SecretRule[] = [
   [String.raw`DigestAuthenticationProvider ['"]?[\w.@-]{1,100}:`, String.raw`[^\s'"]+`],
   [String.raw`${userKey}[ \t]*=[ \t]*`, ...quoted, String.raw`\S+`],
   [String.raw`\bpassw(?:or)?d (?:is |was )?`, ...quoted, bytes, including(String.raw`\S`, String.raw`\d`, 4)],
+  // These words also occur in harmless names, so they count only at the end of one.
+  [String.raw`(?:\w[._](?:auth|key) ?=|"auth\\*" ?:) ?`, ...value],
+  // "Password" in Chinese, also with a full-width colon.
+  ['(?:密码|口令) ?(?:[=:]|：) ?', String.raw`\S+`],
+  ['sshpass -p ?|keytool .* -new ', ...quoted, String.raw`\S+`],
+  // Java's and Kafka's parsers of JAAS entries quote the word at which they fail.
+  [String.raw`], found \[`, ['.+', ']']],
+  ['specified for key ', [String.raw`'[^'\n]*'`, ' in JAAS']],
 ];
 
 /** A line of a private key, when each line is a separate log entry. */
@@ -88,13 +101,16 @@ export const unnamedSecrets: readonly SecretRule[] = [
   [String.raw`(?:\s-u|-user)[ =]['"]?[^\s:]{1,100}:`, String.raw`[^\s'"]+`],
   [String.raw`\b(?:Bearer|Basic) `, including(String.raw`[\w+/.~=-]`, String.raw`[\d=]`, 8)],
   // ZooKeeper's digest scheme: `addauth digest USER:PASSWORD`, ACLs, and `USER:HASH`.
-  [String.raw`\b(?:digest[ :,]|auth:)['"]?[\w.@-]{1,100}:`, String.raw`[^\s'"]+`],
+  [String.raw`\b(?:digest[ :,]|digest['"], ?b?|auth:)['"]?[\w.@-]{1,100}:`, String.raw`[^\s'"]+`],
   [String.raw`\w:`, '[A-Za-z0-9+/]{27}=|[A-Za-z0-9+/]{43}=|[A-Za-z0-9+/]{86}=='],
   // Jute prints buffers, such as a session password or a znode's data, as `#HEX`.
   ['[ ,]#', '[0-9a-f]{12,}'],
   // URLs. Digits and a slash are a port and a path.
-  [String.raw`://[^\s/:@]{0,100}:`, [String.raw`(?:\d{0,200}[^\d/\s'"]|/)[^\s'"]{0,200}|\d+`, '@']],
+  [String.raw`:\\?/\\?/[^\s/:@]{0,100}:`, [String.raw`(?:\d{0,200}[^\d/\s'"]|/)[^\s'"]{0,200}|\d+`, '@']],
   ['://', [String.raw`[^\s/:@]{16,200}`, '@']],
+  // The connection strings of Oracle's and of Go's MySQL driver.
+  [String.raw`:thin:[\w.-]{1,100}/`, [String.raw`[^\s@]{1,200}`, '@']],
+  [String.raw`\w:`, [String.raw`[^\s:]{1,200}`, String.raw`@tcp\(`]],
   [String.raw`[?&][\w-]{0,30}(?:sig|signature|key|auth)=`, String.raw`[^\s&'"]+`],
   // Tokens that are recognizable without a name.
   [
@@ -111,7 +127,10 @@ export const lineSecrets: readonly SecretRule[] = [
   ...unnamedSecrets,
 ];
 
-/** These apply to the line after one that matches `endsWithName` or `endsBeforeValue`. */
+/**
+ * These apply to the line after one that matches `endsWithName`. They then apply to the next line too, if that line
+ * matches `endsBeforeValue` or holds only an indented value.
+ */
 export const continuedSecrets: readonly SecretRule[] = [
   ['<value>', '[^<]+'],
   [String.raw`\bvalue"?: *`, ...quoted, String.raw`[^\s|>].*`],
@@ -121,10 +140,13 @@ export const continuedSecrets: readonly SecretRule[] = [
 
 export const partsOf = (form: SecretForm) => (typeof form === 'string' ? ([form, ''] as const) : form);
 
-const patterns = [...multilineSecrets, ...lineSecrets].map(([before, ...forms]) => {
+function toPattern([before, ...forms]: SecretRule): RegExp {
   const alternatives = forms.map(partsOf).map(([secret, after]) => `(?:${secret})(?=${after})`);
   return new RegExp(`(${before})(${alternatives.join('|')})`, 'gim');
-});
+}
+
+const patterns = [...multilineSecrets, ...lineSecrets].map(toPattern);
+const continuedPatterns = continuedSecrets.map(toPattern);
 
 const keyPattern = new RegExp(`${secretKey}$`, 'i');
 
@@ -135,8 +157,13 @@ export const isSecretName = (name: string): boolean => keyPattern.test(name);
 const isDistinctive = (secret: string) =>
   secret.length >= 6 && secret.length <= 200 && !/^(?:[a-z]{1,9}|\d{1,6}|[[<].*[\]>])$/.test(secret);
 
-/** A line that ends after the name of a secret: `name: X_PASSWORD`, `<name>x.password</name>` or `password=`. */
-export const endsWithName = String.raw`name"?[:>] ?"?[\w.-]{0,100}${secretKey}(?:</name>|",?)?$|(?:${secretKey}|${userKey})"? ?[=:>] ?[|>\\]?-?$`;
+/** A line after which the value of a secret begins or continues. */
+export const endsWithName = [
+  String.raw`name"?[:>] ?"?[\w.-]{0,100}${secretKey}(?:</name>|",?)?$`,
+  `(?:${secretKey}|${userKey})"? ?[=:>] ?[|>]?-?$`,
+  String.raw`(?:${secretKey}|${userKey})"? ?[=:>].*\\$`,
+  String.raw`^[ \t]*(?:[\w.-]{0,60}${secretKey}|user_[\w.@-]{1,100})$`,
+].join('|');
 export const endsBeforeValue = '(?:value"?:|<value>) ?[|>]?-?$';
 const [nameAtEnd, valueAtEnd] = [new RegExp(endsWithName, 'i'), new RegExp(endsBeforeValue)];
 
@@ -155,6 +182,19 @@ export function withoutContinuedSecrets<
   });
 }
 
+/** Applies `remove` to each line of a text that may continue a secret. */
+function mapContinuedLines(text: string, remove: (line: string) => string): string {
+  if (!text.includes('\n')) return text;
+  let isValue = false;
+  const lines = text.split('\n').map((line) => {
+    const cleaned = isValue ? remove(line) : line;
+    const ending = line.slice(-300).trimEnd();
+    isValue = nameAtEnd.test(ending) || (isValue && (valueAtEnd.test(ending) || cleaned.trim() === removed));
+    return cleaned;
+  });
+  return lines.join('\n');
+}
+
 export interface SecretRemover {
   fromText(text: string): string;
   /** A file name has no settings in it, although `secrets.zip:zoo.cfg` looks like one. */
@@ -164,8 +204,8 @@ export interface SecretRemover {
 /** A secret that is recognized in one of `texts` is also removed where it appears without its name. */
 export function secretRemover(texts: readonly string[]): SecretRemover {
   const found = new Set<string>();
-  const removeRecognized = (text: string) =>
-    patterns.reduce(
+  const removeMatches = (text: string, all: readonly RegExp[]) =>
+    all.reduce(
       (rest, pattern) =>
         rest.replace(pattern, (_match, before: string, secret: string) => {
           const quote = /^\\?["']/.exec(secret)?.[0] ?? '';
@@ -173,6 +213,11 @@ export function secretRemover(texts: readonly string[]): SecretRemover {
           return `${before}${quote}${removed}${quote}`;
         }),
       text,
+    );
+  const removeRecognized = (text: string) =>
+    removeMatches(
+      mapContinuedLines(text, (line) => removeMatches(line, continuedPatterns)),
+      patterns,
     );
   const cleaned = new Map(texts.map((text) => [text, removeRecognized(text)]));
   const known = anyWordPattern([...found].filter(isDistinctive), 'g');

@@ -16,7 +16,7 @@ import leftovers from './leftovers.sh?raw';
 import mounts from './mounts.sh?raw';
 import runningServer from './running-server.sh?raw';
 import secretFilter from './secret-filter.sh?raw';
-import { secretFilterProgram, secretLinePattern, secretSettingPattern } from './secret-patterns.ts';
+import { secretFilterProgram, secretLinePatterns, secretSettingPattern } from './secret-patterns.ts';
 import selectData from './select-data.sh?raw';
 import startFacts from './start-facts.sh?raw';
 import textLogs from './text-logs.sh?raw';
@@ -99,6 +99,7 @@ export function withoutSecrets(flags: readonly string[]): readonly string[] {
 /** The variables that are the same in every script. */
 function constants() {
   const usual = Object.values(deployments).flatMap(({ configurations }) => configurations);
+  const [secretWords, secretForms] = secretLinePatterns();
   return [
     ['usual_configurations', [...usual, ...otherConfigurations].join(' ')],
     ['bitnami_data', deployments.bitnami.image?.dataDir],
@@ -109,7 +110,8 @@ function constants() {
     ['tls_probe_name', tlsProbeName],
     ['shown_flag', shownFlag],
     ['secret_setting', secretSettingPattern()],
-    ['secret_line', secretLinePattern()],
+    ['secret_words', secretWords],
+    ['secret_forms', secretForms],
     ['secret_program', secretFilterProgram()],
   ];
 }

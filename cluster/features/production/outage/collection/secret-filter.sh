@@ -36,16 +36,17 @@ learn_secrets() {
 }
 
 # Prints the last bytes of the log on standard input. A line that was cut may have lost the name of its secret.
+# A carriage return would hide the end of a line from the patterns.
 read_log() {
   if [ "$log_start" -eq 0 ]; then head -c "$log_size"; else tail -c "+$log_start" | head -c "$log_size" | sed '1s/.*//'; fi |
-    tr -d '\000'
+    tr -d '\000\r'
 }
 
 # Reads a log, and chooses the lines to filter. Only a few lines of most logs can have a secret.
 select_lines() {
-  candidate_lines=$(read_log | { grep -anE -e "$secret_line" || [ $? -eq 1 ] || echo failed; } | head -n "$selected_lines_max")
+  candidate_lines=$(read_log | { grep -anE -e "$secret_words|$secret_forms" || [ $? -eq 1 ] || echo failed; } | head -n "$selected_lines_max")
   if [ "$candidate_lines" = failed ] || [ "$(printf '%s\n' "$candidate_lines" | wc -l)" -ge "$selected_lines_max" ]; then
-    selection="\\%$secret_line%bline"
+    selection="\\%$secret_words%bline$newline\\%$secret_forms%bline"
   else
     selection=$(printf '%s\n' "$candidate_lines" | sed -n 's/:.*/bline/p')
   fi

@@ -9,7 +9,7 @@ import { archiveTexts } from '../diagnosis/testing/archive-texts.ts';
 import { diagnoseFiles, expectations, outageFiles, writeEvidence } from '../diagnosis/testing/outages.ts';
 import { harmlessSamples, secretSamples } from '../diagnosis/testing/secret-samples.ts';
 import { collectScript } from './script.ts';
-import { secretFilterProgram, secretLinePattern } from './secret-patterns.ts';
+import { secretFilterProgram, secretLinePatterns } from './secret-patterns.ts';
 
 const pathOf = (program: string) =>
   spawnSync('sh', ['-c', `command -v ${program}`], { encoding: 'utf8' }).stdout?.trim();
@@ -91,32 +91,38 @@ describe.each([{ hasBusyBox: false }, ...(busybox ? [{ hasBusyBox: true }] : [])
     expect(log.split('\n').slice(0, -1)).toEqual(given.map((line) => secretRemover([]).fromText(line)));
   });
 
-  it('removes a secret that continues on further lines, and keeps the lines', {
-    tags: ['posix'],
-  }, async () => {
-    const key = [
-      '-----BEGIN PRIVATE KEY-----',
-      'hunter00'.repeat(8),
-      'hunter==',
-      '-----END PRIVATE KEY-----',
-    ];
-    const continued = [
-      ['- name: ZOO_CLIENT_PASSWORD', '  value: hunter'],
-      ['<name>ssl.keystore.password</name>', '<value>', '  hunter', '</value>'],
-      ['user_admin=', '  "hunter";'],
-      ['password:', '  hunter'],
-      key,
-      key.map((line) => header + line),
-      [`${header}name: DB_PASSWORD`, `${header}value: hunter`],
-      ['password=', `${header}Starting server`],
-    ].flatMap((group) => [...group, `${header}Unchanged`]);
-    const [log = ''] = await filter([lines(...continued)], host);
-    expect(log).not.toContain('hunter');
-    const changed = log
-      .split('\n')
-      .flatMap((line, at) => (line === (continued[at] ?? '') ? [] : continued[at]));
-    expect(changed).toEqual(continued.filter((line) => line.includes('hunter')));
-  });
+  it.each(['', '\r'])(
+    'removes a secret that continues after %j and a line feed',
+    {
+      tags: ['posix'],
+    },
+    async (ending) => {
+      const key = [
+        '-----BEGIN PRIVATE KEY-----',
+        'hunter00'.repeat(8),
+        'hunter==',
+        '-----END PRIVATE KEY-----',
+      ];
+      const continued = [
+        ['- name: ZOO_CLIENT_PASSWORD', '  value: hunter'],
+        ['<name>ssl.keystore.password</name>', '<value>', '  hunter', '</value>'],
+        ['user_admin=', '  "hunter";'],
+        ['password:', '  hunter', '  hunter'],
+        ['  password', '    = "hunter";'],
+        ['a.password=hunter\\', '  hunter'],
+        key,
+        key.map((line) => header + line),
+        [`${header}name: DB_PASSWORD`, `${header}value: hunter`],
+        ['password=', `${header}Starting server`],
+      ].flatMap((group) => [...group, `${header}Unchanged`]);
+      const [log = ''] = await filter([lines(...continued.map((line) => line + ending))], host);
+      expect(log).not.toContain('hunter');
+      const changed = log
+        .split('\n')
+        .flatMap((line, at) => (line === (continued[at] ?? '') ? [] : continued[at]));
+      expect(changed).toEqual(continued.filter((line) => line.includes('hunter')));
+    },
+  );
 
   it('removes a secret without its name, unless a host has the same name', { tags: ['posix'] }, async () => {
     const config = lines(
@@ -157,13 +163,19 @@ describe.each([{ hasBusyBox: false }, ...(busybox ? [{ hasBusyBox: true }] : [])
 });
 
 it("has no command that exceeds POSIX's minimum for the length of a line, as the sed of macOS may require", () => {
-  const commands = [...secretFilterProgram().split('\n'), `\\%${secretLinePattern()}%bline`];
+  const commands = [
+    ...secretFilterProgram().split('\n'),
+    ...secretLinePatterns().map((pattern) => `\\%${pattern}%bline`),
+  ];
   expect(commands.filter(({ length }) => length >= 2_048)).toEqual([]);
 });
 
 it('does not select the line that a server logs for each SASL login', { tags: ['posix'] }, () => {
   const input = lines('authenticationID=bob;  authorizationID=bob.', 'Authorization: abc');
-  const selected = execFileSync('grep', ['-E', '-e', secretLinePattern()], { input, encoding: 'utf8' });
+  const selected = execFileSync('grep', ['-E', '-e', secretLinePatterns().join('|')], {
+    input,
+    encoding: 'utf8',
+  });
   expect(selected).toBe(lines('Authorization: abc'));
 });
 

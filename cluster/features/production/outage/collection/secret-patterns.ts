@@ -68,17 +68,20 @@ export function secretSettingPattern(): string {
   return toPosix([inName, inValue, ...unnamedSecrets.map(wholeRule)].join('|'));
 }
 
-const hasKey = ([before]: SecretRule) => before.includes(secretKey);
+const hasKey = (rule: SecretRule) => wholeRule(rule).includes(secretKey);
 
-/** Matches every line of a log that `secretFilterProgram` changes, or after which it changes the next lines. */
-export function secretLinePattern(): string {
+/**
+ * Match every line of a log that `secretFilterProgram` changes, or after which it changes the next lines. A single
+ * pattern would be too long for a command of `sed`.
+ */
+export function secretLinePatterns(): readonly [words: string, forms: string] {
   // A rule whose first part is a word needs no more, which keeps the search fast.
   const others = lineSecrets
     .filter((rule) => !hasKey(rule))
     .map((rule) => (/[a-z]{4}/i.test(rule[0]) ? rule[0] : wholeRule(rule)));
   // A server with SASL logs the harmless `authorizationID` for every connection.
   const words = secretWord.replace('authorization', 'authorization(?:[^I]|I[^D])');
-  return toPosix([words, privateKeyStart, ...others].join('|'));
+  return [toPosix(`${words}|${privateKeyStart}`), toPosix(others.join('|'))];
 }
 
 const withMarks = (source: string) => toPosix(source.replaceAll(secretKey, nameMark).replace(pathKey, ''));
@@ -96,7 +99,7 @@ function substitution(start: string, form: SecretForm): string {
   const quote = /^(?:\\\\)?["']/.exec(secret)?.[0] ?? '';
   const group = countGroups(start) + 1;
   const [end, kept] =
-    after === '' ? ['', ''] : [`(${toPosix(after)})`, `\\${group + countGroups(pattern) + 1}`];
+    after === '' ? ['', ''] : [`(${withMarks(after)})`, `\\${group + countGroups(pattern) + 1}`];
   return `s%${start}(${pattern})${end}%${group > 1 ? '\\1' : ''}${quote}<SECRET${group}>${quote}${kept}%g`;
 }
 
@@ -106,7 +109,7 @@ function commandsOf([before, ...forms]: SecretRule): readonly string[] {
   if (forms.length === 1) return forms.map((form) => substitution(`(${start})`, form));
   return [
     ...(before.startsWith(pathKey)
-      ? [String.raw`s%(/[[:alnum:]_.-]*)${nameMark}(\\?["']?[[:blank:]]*:)%\1\2%g`]
+      ? [String.raw`s%(/[[:alnum:]_.-]*)${nameMark}(\\*["']?[[:blank:]]*:)%\1\2%g`]
       : []),
     String.raw`\%${start}%{`,
     `s%${start}%&${valueMark}%g`,
@@ -163,6 +166,7 @@ export function secretFilterProgram(): string {
     'n',
     String.raw`\%${toPosix(endsBeforeValue)}%bvalue`,
     ...continuedSecrets.flatMap(commandsOf),
+    String.raw`\%^ +\[removed]$%bvalue`,
     'bline',
   ].join('\n');
 }
