@@ -34,9 +34,6 @@ const pollIntervalMs = 250;
 export async function runGameDay(client: InstanceClient, options: GameDayOptions): CommandResult {
   const signals = stopSignals();
   try {
-    printError(
-      `The workload's own znodes under ${options.request.path} get the open ACL (world:anyone:cdrwa).`,
-    );
     const started = await client.send('workload.start', options.request);
     if (!started.ok) return started;
     const watched = await watch(client, options, signals.requested);

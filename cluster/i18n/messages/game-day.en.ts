@@ -4,11 +4,10 @@ import { defineMessages } from '../message.ts';
 
 export const gameDayMessages = defineMessages('gameDay', {
   pathAdvice: 'Choose an absolute path outside /zookeeper, such as /game-day.',
-  protectedParent:
-    'The new znodes get the ACL of their parent, which would not let the workload use them. Choose another path, or a connection with a login.',
+  protectedParent: 'without a login, the workload could not use znodes that have the ACL of their parent',
   createFailed: 'cannot create {path}: {problem}',
   startAdvice:
-    'Check that the cluster has quorum, that the chroot exists, and that the ACL of the path allows creating children.',
+    'Check that the cluster has quorum, that the chroot exists, and that the ACL of the path lets this connection create, read, write and delete znodes.',
   stoppedByProtection: 'The workload was stopped because the connection became read-only',
   leaderLost: 'The ensemble has no leader',
   leaderElected: '{server} became the leader',

@@ -5,10 +5,9 @@ import type { gameDayErrors, gameDayMessages } from './game-day.en.ts';
 
 export const gameDay: Translation<typeof gameDayMessages> & ErrorTranslation<typeof gameDayErrors> = {
   pathAdvice: '请选择 /zookeeper 之外的绝对路径，例如 /game-day。',
-  protectedParent:
-    '新 Znode 将沿用其父节点的 ACL，而该 ACL 不允许工作负载使用它们。请选择其他路径，或使用带登录凭据的连接。',
+  protectedParent: '没有登录凭据时，工作负载无法使用沿用父节点 ACL 的 znode',
   createFailed: '无法创建 {path}：{problem}',
-  startAdvice: '请确认集群具备法定人数、chroot 存在，且该路径的 ACL 允许创建子节点。',
+  startAdvice: '请确认集群具备法定人数、chroot 存在，且该路径的 ACL 允许此连接创建、读取、写入和删除 znode。',
   stoppedByProtection: '连接已变为只读，工作负载已停止',
   leaderLost: '集群没有领导者',
   leaderElected: '{server} 成为领导者',

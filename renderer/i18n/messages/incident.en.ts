@@ -290,7 +290,7 @@ export const en = {
     'Run a workload while you break and repair this cluster. The report gives downtime, elections, lost writes and linearizability. Muster injects no faults.',
   'gameDay.path': 'Path',
   'gameDay.pathHelp':
-    'The workload creates its own znode under this path, with the open ACL, and deletes it afterwards.',
+    'The workload creates its own znode under this path, with the ACL of its parent, and deletes it afterwards.',
   'gameDay.report': 'Game day report',
   'gameDay.duration': 'Duration',
   'gameDay.downtime': 'Downtime',

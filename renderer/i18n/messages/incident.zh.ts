@@ -280,7 +280,7 @@ export const zh = {
   'gameDay.about':
     '在你破坏并修复此集群期间运行工作负载。报告包含停机时间、选举、丢失的写入和线性一致性。Muster 不会注入故障。',
   'gameDay.path': '路径',
-  'gameDay.pathHelp': '工作负载会在此路径下创建自己的 znode（使用开放 ACL），并在结束后删除。',
+  'gameDay.pathHelp': '工作负载会在此路径下创建自己的 znode（沿用父节点的 ACL），并在结束后删除。',
   'gameDay.report': '故障演练日报告',
   'gameDay.duration': '时长',
   'gameDay.downtime': '停机时间',

@@ -16,7 +16,7 @@ import { LocalizedError } from '#i18n/error.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { gameDayMessages } from '#i18n/messages/game-day.en.ts';
 import { readSubtree } from './final-state.ts';
-import { inheritedAcl } from './inherited-acl.ts';
+import { gameDayAcl } from './game-day-acl.ts';
 import type { Subtree } from './subtree.ts';
 
 const createTimeoutMs = 15_000;
@@ -61,7 +61,7 @@ export class RemoteSubtree implements Subtree {
     };
     const parent = await retry(deadlineMs, () => readNearestAcl(client, parentPath(root)));
     if (!parent.ok) throw await refusal(parent.error.what);
-    const acl = inheritedAcl(parent.value, access);
+    const acl = gameDayAcl(parent.value, access);
     if (acl === null) throw await refusal(gameDayMessages.protectedParent);
     const subtree = new RemoteSubtree(client, { root, acl }, folders);
     const created = await retry(deadlineMs, async () => {

@@ -1,4 +1,7 @@
-/** Chooses the ACL of a game day's znodes, so that they are as protected as the place where they are created. */
+/**
+ * Chooses the ACL of a game day's znodes, so that they are as protected as their parent. The workload also needs CREATE
+ * and DELETE, and is their only user. So it adds its own login where `inheritanceError` would refuse a write.
+ */
 import { grants, isMasked, type KnownIdentity, permissionBits } from '#api/tree/acl.ts';
 import { type Acl, permissions } from '#engine/store/records.ts';
 import type { RemoteAccess } from '#features/shared/workload/messages.ts';
@@ -8,7 +11,7 @@ const needed = ['read', 'write', 'create', 'delete'] as const;
 const creator: Acl = { scheme: 'auth', id: '', permissions: permissions.all };
 
 /** `parent` is null if the server hides it. Returns null if no such ACL would let the workload use its znodes. */
-export function inheritedAcl(
+export function gameDayAcl(
   parent: readonly Acl[] | null,
   { digest, sasl, tls }: Pick<RemoteAccess, 'digest' | 'sasl' | 'tls'>,
 ): readonly Acl[] | null {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { formatAclEntry, parseAclList } from '#api/tree/acl.ts';
-import { inheritedAcl } from './inherited-acl.ts';
+import { gameDayAcl } from './game-day-acl.ts';
 
 it.each([
   ['world:anyone:cdrwa', null, 'world:anyone:cdrwa'],
@@ -12,6 +12,6 @@ it.each([
   ['world:anyone:cr', null, undefined],
   ['hidden', null, undefined],
 ])('below %s, with the login %s, gives %s', (parent, digest, expected) => {
-  const acl = inheritedAcl(parseAclList(parent), { digest, sasl: null, tls: null });
+  const acl = gameDayAcl(parseAclList(parent), { digest, sasl: null, tls: null });
   expect(acl?.map(formatAclEntry).join()).toBe(expected);
 });
