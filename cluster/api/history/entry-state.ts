@@ -1,19 +1,11 @@
-/** What a list of log entries says about each, so that a rejected write never looks like a successful one. */
+/** The state and the error with which a log entry is listed. */
 import { capitalize } from '#i18n/template.ts';
-import type { LogEntryView, LogOperation, LogPage } from './log.ts';
+import { type LogEntryView, type LogOperation, type LogPage, znodeOperations } from './log.ts';
 
 /** The state machine has processed an entry in the first four states. `unknown` is a write whose result is not retained. */
 export type EntryState = 'applied' | 'rejected' | 'void' | 'unknown' | 'committed' | 'uncommitted';
 
-const writes: readonly LogOperation[] = [
-  'create',
-  'delete',
-  'setData',
-  'setAcl',
-  'check',
-  'multi',
-  'restore',
-];
+const writes: readonly LogOperation[] = [...znodeOperations, 'restore'];
 
 export function entryState(
   { index, operation, result }: Pick<LogEntryView, 'index' | 'operation' | 'result'>,

@@ -11,6 +11,9 @@ import { displayText } from '../display-text.ts';
 import { member } from '../member-id.ts';
 import { znodePath } from '../tree/znode.ts';
 
+/** The requests of clients that change or check znodes. */
+export const znodeOperations = ['create', 'delete', 'setData', 'setAcl', 'check', 'multi'] as const;
+
 /**
  * `noop` starts a leader's term; `unknown` marks an entry that could not be decoded. In a transaction log,
  * `error` is a failed request and `corrupt` an unreadable record.
@@ -25,12 +28,7 @@ export const logOperation = z.enum([
   'describeEnsemble',
   'deleteContainer',
   'restore',
-  'create',
-  'delete',
-  'setData',
-  'setAcl',
-  'check',
-  'multi',
+  ...znodeOperations,
   'unknown',
   'error',
   'corrupt',

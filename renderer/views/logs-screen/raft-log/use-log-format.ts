@@ -2,7 +2,7 @@
 
 import { byImplementation } from '#api/engine/engines.ts';
 import type { EntryState } from '#api/history/entry-state.ts';
-import { type LogOperation, logOperation } from '#api/history/log.ts';
+import { type LogOperation, logOperation, znodeOperations } from '#api/history/log.ts';
 import { hex } from '#base/ids.ts';
 import { selectEngine, selectShowsFiles } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
@@ -29,18 +29,7 @@ const formats = byImplementation<LogFormat>({
   zookeeper: {
     indexIsZxid: true,
     indexWidth: '8.5rem',
-    operations: [
-      'createSession',
-      'closeSession',
-      'create',
-      'delete',
-      'setData',
-      'setAcl',
-      'check',
-      'multi',
-      'error',
-      'corrupt',
-    ],
+    operations: ['createSession', 'closeSession', ...znodeOperations, 'error', 'corrupt'],
     marks: ['applied', 'rejected', 'uncommitted'],
     markers: ['applied', 'snapshot'],
   },
