@@ -155,6 +155,8 @@ const endState = z.object({
       /** The members, or the first znode, that it concerns. Absent before formula 7. */
       members: z.array(member).optional(),
       path: z.string().optional(),
+      /** The temporary folder that holds a member's data. */
+      folder: z.string().optional(),
     }),
   ),
   /** What could not be checked. It is neither harm nor evidence that there is none. */

@@ -32,10 +32,9 @@ export function explainOutage(record: RunRecord, harmed: readonly number[]): Fin
 
 /** A running member hides a change to its files, so the last one since its start is decisive. */
 export function explainFailedRestart(record: RunRecord, members: readonly number[]): Finding {
-  const state =
-    members.length === 0
-      ? messages.restartFailed
-      : messages.membersFailedRestart({ members: membersText(members) });
+  // The check of the files can find a fault that Muster's own restart has not shown.
+  const message = record.endState?.hasRestarted ? messages.membersUnsafe : messages.membersFailedRestart;
+  const state = members.length === 0 ? messages.restartFailed : message({ members: membersText(members) });
   const failure = { record, members, state };
   const done = record.actions.filter(({ outcome }) => outcome === 'done');
   const hidden = done.filter(
@@ -46,6 +45,18 @@ export function explainFailedRestart(record: RunRecord, members: readonly number
   const [step, ...others] = unneeded.length > 0 ? unneeded : hidden;
   if (step === undefined) return explain(failure);
   return others.length === 0 ? blame(step, failure, messages.checkFiles) : undecided(state, hidden, record);
+}
+
+/** The members work, so no step of a solution is missing. Only a change to their files can have moved the data. */
+export function explainVolatileData(record: RunRecord, members: readonly number[]): Finding {
+  const failure = { record, members, state: messages.volatileData({ members: membersText(members) }) };
+  const changes = compareSteps(record.actions, record.solutions ?? []).extra.filter(
+    (action) => action.outcome === 'done' && changesFiles(action) && concerns(action, failure),
+  );
+  const [step, ...others] = changes;
+  return step !== undefined && others.length === 0
+    ? blame(step, failure, messages.keepOnDisk)
+    : undecided(failure.state, changes, record);
 }
 
 function explain(failure: Failure): Finding {

@@ -160,6 +160,17 @@ describe('a member that does not work', () => {
     expect(sentencesOf({ ...failed, actions })).toEqual([expect.stringMatching(sentence)]);
   });
 
+  it.each([
+    [{ folder: '/dev/shm' }, /^At \+0:05 you edited .* member 1 is now in a temporary folder\.$/],
+    [{}, /Muster found member 1 unsafe to restart\.$/],
+  ])('does not say that it failed a restart that it passed, with the harm %j', (details, sentence) => {
+    const harm = [{ kind: 'restart' as const, what: 'Unsafe.', members: [1], ...details }];
+    const run = { solutions: [[clear(0, 1), start(0, 1)]], actions: [edit(5, 1), start(10, 1)] };
+    expect(sentencesOf({ ...run, endState: { harm, unknown: [], hasRestarted: true } })).toEqual([
+      expect.stringMatching(sentence),
+    ]);
+  });
+
   it('blames nothing in a run that has recovered by other means', () => {
     expect(sentencesOf({ solutions, actions: [clear(5, 1), start(10, 1)] })).toEqual([]);
   });

@@ -11,7 +11,7 @@ import { bilingual } from '#i18n/chinese.ts';
 import { mistakeMessages as messages } from '#i18n/messages/mistake.en.ts';
 import { divergenceOf } from '../scoring/consistency.ts';
 import type { RunRecord } from '../scoring/run-record.ts';
-import { explainFailedRestart, explainOutage } from './failed-members.ts';
+import { explainFailedRestart, explainOutage, explainVolatileData } from './failed-members.ts';
 import { type Finding, undecided } from './finding.ts';
 import { explainLoss } from './lost-writes.ts';
 import { compareSteps } from './steps.ts';
@@ -36,10 +36,11 @@ export function findMistakes(record: RunRecord, loss: DrillReport['loss']): Mist
   const done = record.actions.filter(({ outcome }) => outcome === 'done');
   const isDown =
     record.ending.kind !== 'recovered' || service.length > 0 || divergenceOf(record.verdict) !== null;
+  const explainRestart = restart.every(({ folder }) => folder) ? explainVolatileData : explainFailedRestart;
   const findings: readonly (readonly [Mistake['outcome'], Finding | null | false])[] = [
     ['nothingWasLost', lost ?? (znodes.length > 0 && undecided(messages.znodesChanged, done, record))],
     ['serviceIsBack', isDown && explainOutage(record, membersOf(service))],
-    ['survivesRestart', restart.length > 0 && explainFailedRestart(record, membersOf(restart))],
+    ['survivesRestart', restart.length > 0 && explainRestart(record, membersOf(restart))],
   ];
   const found = findings.flatMap(([outcome, finding]) => (finding ? { outcome, ...finding } : []));
   const zeroMs = record.injectedAtMs;

@@ -56,16 +56,18 @@ const harmOf = (kind: Harm['kind'], ...texts: readonly DisplayText[]): Findings 
   harm: texts.map((what) => ({ kind, what: bilingual(what), ...subjectsOf(what) })),
 });
 
-/** A message names its members and its znodes in parameters, which are lists with commas. */
-function subjectsOf(text: DisplayText): Pick<Harm, 'members' | 'path'> {
+/** A message names its subjects in parameters. Members and znodes are lists with commas. */
+function subjectsOf(text: DisplayText): Pick<Harm, 'members' | 'path' | 'folder'> {
   const {
     member,
     members = member,
     paths,
+    folder,
   } = typeof text === 'string' ? ({} as Record<string, undefined>) : text.params;
   return {
     ...(members !== undefined && { members: String(members).split(', ').map(Number) }),
     ...(paths !== undefined && { path: String(paths).split(', ')[0] ?? '' }),
+    ...(folder !== undefined && { folder: String(folder) }),
   };
 }
 
