@@ -11,6 +11,7 @@ import type { InstanceFailure, RunningInstance } from '#app/instance.ts';
 import { assert, unreachable } from '#base/assert.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { Stop } from '#base/scope.ts';
+import { deferred } from '#control/supervisor/deferred.ts';
 import type { Drill } from '#drills/drill-file.ts';
 import { deleteLogsCommand } from '#drills/drill-steps.ts';
 import { isDown, quorumOf, votersOf } from '#drills/members.ts';
@@ -47,40 +48,7 @@ import { RunClock, runClockPeriodMs } from './run-clock.ts';
 import { checkFreeSpace, makeRunFolder, type RunFolder } from './run-folder.ts';
 import type { ShellActions } from './shell-actions.ts';
 import { startWorkload } from './start-workload.ts';
-
-class InterruptibleTimer {
-  #interrupt: () => void = () => undefined;
-
-  wait(ms: number): Promise<void> {
-    return new Promise((resolve) => {
-      const timer = setTimeout(resolve, ms);
-      this.#interrupt = () => {
-        clearTimeout(timer);
-        resolve();
-      };
-    });
-  }
-
-  interrupt(): void {
-    this.#interrupt();
-  }
-}
-
-/** A one-time event that can be awaited. */
-class Latch {
-  readonly opened: Promise<void>;
-  #resolve: () => void = () => undefined;
-
-  constructor() {
-    this.opened = new Promise((resolve) => {
-      this.#resolve = resolve;
-    });
-  }
-
-  open(): void {
-    this.#resolve();
-  }
-}
+import { InterruptibleTimer, waitAtMost } from './timers.ts';
 
 /** A completed command also triggers an immediate poll. */
 const pollIntervalMs = 250;
@@ -128,10 +96,10 @@ export class RunningDrill {
   /** Null unless the run has ended without an abort, and has no report yet. */
   #verification: { readonly checked: CheckedVerdict[]; readonly endState: EndState | null } | null = null;
   readonly #timer = new InterruptibleTimer();
-  readonly #ended = new Latch();
-  readonly #ready = new Latch();
+  readonly #ended = deferred();
+  readonly #ready = deferred();
   /** Resolves when the ensemble can take the operator's commands, or when the run has ended. */
-  readonly ready = Promise.race([this.#ready.opened, this.#ended.opened]);
+  readonly ready = Promise.race([this.#ready.promise, this.#ended.promise]);
 
   constructor(options: RunningDrillOptions) {
     this.#options = options;
@@ -225,7 +193,7 @@ export class RunningDrill {
     const clockTimer = setInterval(() => this.#clock.nowMs(), runClockPeriodMs);
     try {
       // A poll can block on a failing ensemble, which must not delay an abort.
-      await Promise.race([this.#pollUntilEnd(instance, observer, endStateCheck), this.#ended.opened]);
+      await Promise.race([this.#pollUntilEnd(instance, observer, endStateCheck), this.#ended.promise]);
       assert(this.#ending !== null, 'polling stopped before the run ended');
       await this.#incidents.remove();
       const recording = encodeRecording(await instance.finishRecording());
@@ -333,7 +301,7 @@ export class RunningDrill {
       clock: this.#clock,
       isOver: () => this.isOver,
       wait: () => this.#timer.wait(pollIntervalMs),
-      onEnsembleReady: () => this.#ready.open(),
+      onEnsembleReady: () => this.#ready.resolve(),
     });
     if (problem !== null) this.abort(problem);
     endStateCheck.saveSettings();
@@ -389,7 +357,7 @@ export class RunningDrill {
         this.#endedAtMs = this.#clock.nowMs();
         this.#lanes = this.#readLanes();
         if (effect.ending.kind !== 'aborted') this.#verification = { checked: [], endState: null };
-        this.#ended.open();
+        this.#ended.resolve();
         this.#timer.interrupt();
         return;
       default:
@@ -536,14 +504,4 @@ export class RunningDrill {
     assert(this.#instance !== null, 'the ensemble has not been bootstrapped');
     return this.#instance;
   }
-}
-
-/** Resolves on timeout without cancelling the work. */
-async function waitAtMost(timeoutMs: number, work: Promise<unknown>): Promise<void> {
-  let timer: NodeJS.Timeout | null = null;
-  const timeout = new Promise((resolve) => {
-    timer = setTimeout(resolve, timeoutMs);
-  });
-  await Promise.race([work, timeout]);
-  if (timer !== null) clearTimeout(timer);
 }
