@@ -11,7 +11,7 @@ export const rehearsalView = z.object({
   servers: z.array(z.object({ member, copy: z.string().nullable(), originalId: z.number().nullable() })),
   /** What is not reproduced. */
   differences: z.array(displayText),
-  /** The differences through which a client of the copies can reach the original servers. */
+  /** A released field that is now always empty. */
   warnings: z.array(displayText).optional(),
 });
 export type RehearsalView = z.infer<typeof rehearsalView>;

@@ -17,8 +17,6 @@ export const rehearsalMessages = defineMessages('rehearsal', {
   allStarted: 'Which servers were running is not reproduced.',
   noDynamicList: 'The dynamic configuration of {name} was not given, so it lists every server.',
   oneFolder: 'The files of `dataLogDir` are in `data/version-2`, together with the snapshots.',
-  storedClientPorts:
-    'The copies keep the client addresses of the original servers in `/zookeeper/config`. A client that follows that znode, such as Curator, can switch to those servers. Turn its ensemble tracking off before you connect it.',
   generatedIds: 'No copy has a `myid` file, so the servers are numbered in the order of their names.',
   absentServer:
     'The files of server {id} were not given. Member {member} takes its place, empty and stopped.',

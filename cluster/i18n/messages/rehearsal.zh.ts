@@ -16,8 +16,6 @@ export const rehearsal: Translation<typeof rehearsalMessages> & ErrorTranslation
   allStarted: '不会重现当时哪些服务器在运行。',
   noDynamicList: '未提供 {name} 的动态配置，因此它列出所有服务器。',
   oneFolder: '`dataLogDir` 中的文件与快照一起放在 `data/version-2` 中。',
-  storedClientPorts:
-    '副本在 `/zookeeper/config` 中保留了原服务器的客户端地址。跟随该 znode 的客户端（例如 Curator）可能切换到那些服务器。连接之前请关闭它的集群跟踪。',
   generatedIds: '所有副本都没有 `myid` 文件，因此按名称顺序为服务器编号。',
   absentServer: '未提供服务器 {id} 的文件。成员 {member} 代替它，没有数据且处于停止状态。',
   unusedCopy: '{name} 不是服务器的数据目录，未被使用。',

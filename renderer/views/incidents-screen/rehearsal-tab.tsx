@@ -93,12 +93,6 @@ export function RehearsalTab({ incident }: IncidentProps) {
             <p className="text-ink-2">
               {t(isRunning || address !== null ? 'rehearsal.introduction' : 'rehearsal.ended')}
             </p>
-            {address !== null &&
-              copies?.warnings?.map((text) => (
-                <Banner key={String(text)} tone="warn">
-                  <ServerText text={text} />
-                </Banner>
-              ))}
             {address !== null && (
               <Button onClick={() => visitConsole(address, entryRoutes.znodes)}>
                 {t('incident.openCopies')}

@@ -81,7 +81,7 @@ export class OutageRehearsal {
   view(): RehearsalView {
     return {
       servers: this.source.servers.map(({ listed: _listed, ...server }) => server),
-      warnings: this.source.warnings ?? [],
+      warnings: [],
       differences: [
         ...this.source.differences,
         rehearsalMessages.version({ version: this.#version }),

@@ -10,7 +10,7 @@ import { scanPaths } from '#features/shared/copies/scan-copies.ts';
 import { storedRecording, writeServers } from '#features/shared/copies/testing/recording.ts';
 import { fileHeaderBytes, readLogContent } from '#zookeeper-files/format/txn-log.ts';
 import { txn, txnLog } from '#zookeeper-files/format/write-txn.ts';
-import { removeClientAddresses } from './client-addresses.ts';
+import { partBytes, removeClientAddresses } from './client-addresses.ts';
 import { prepareRehearsalJob } from './prepare-job.ts';
 
 const { stages } = storedRecording('3.9.3');
@@ -27,17 +27,17 @@ async function read(path: string) {
   return { lines: serverLinesOf(tree), znodes: tree.count };
 }
 
-function edited(name: string, bytes: Uint8Array): Buffer {
+async function edited(name: string, bytes: Uint8Array): Promise<Buffer> {
   const file = join(folder, name);
   writeFileSync(file, bytes);
-  expect(removeClientAddresses(file, name.startsWith('log') ? 'log' : 'snapshot')).toBe(true);
+  await removeClientAddresses(file, name.startsWith('log') ? 'log' : 'snapshot');
   return readFileSync(file);
 }
 
 it('gives a rehearsal the tree of its copies without their client addresses', async () => {
   const input = writeServers(join(folder, 'input'), stages.final);
   const originals = join(folder, 'originals');
-  expect(await prepareRehearsalJob({ paths: [input], originals })).toMatchObject({ value: { warnings: [] } });
+  expect(await prepareRehearsalJob({ paths: [input], originals })).toMatchObject({ ok: true });
   const [before, after] = [await read(input), await read(originals)];
   expect(before.lines.join()).toMatch(clientAddress);
   expect(after).toEqual({ ...before, lines: before.lines.map((line) => line.replace(/;.*/, '')) });
@@ -46,27 +46,39 @@ it('gives a rehearsal the tree of its copies without their client addresses', as
     expect(readFileSync(join(files, name), 'latin1')).not.toMatch(clientAddress);
 });
 
-it('keeps the compression and the damage of a snapshot', () => {
+it('keeps the compression and the damage of a snapshot', async () => {
   const snapshot = Object.values(stages.final[0] ?? {}).find((bytes) =>
     clientAddress.test(bytes.toString('latin1')),
   );
   assert(snapshot !== undefined);
-  const plain = edited('snapshot.1', snapshot);
-  expect(gunzipSync(edited('snapshot.2.gz', gzipSync(snapshot)))).toEqual(plain);
+  const plain = await edited('snapshot.1', snapshot);
+  expect(gunzipSync(await edited('snapshot.2.gz', gzipSync(snapshot)))).toEqual(plain);
   const cut = gzipSync(snapshot).subarray(0, -20);
-  expect(edited('snapshot.3.gz', cut)).toEqual(cut);
+  expect(await edited('snapshot.3.gz', cut)).toEqual(cut);
   const damaged = Buffer.from(snapshot).fill(7, 12, 13);
-  expect(edited('snapshot.4', damaged).subarray(-80)).toEqual(damaged.subarray(-80));
+  expect((await edited('snapshot.4', damaged)).subarray(-80)).toEqual(damaged.subarray(-80));
   expect(plain.subarray(-80)).not.toEqual(snapshot.subarray(-80));
 });
 
-it('removes them from a reconfiguration in a log', () => {
+it.each([10, 40])(
+  'removes them from a file of several parts, %i bytes before the end of one',
+  async (bytes) => {
+    const config = '\0\0\0\u0011/zookeeper/config\0\0\0\u0020server.1=zk-1:2888:3888;zk1:2181';
+    const file = await edited(
+      'snapshot.1',
+      Buffer.concat([Buffer.alloc(partBytes - bytes), Buffer.from(config)]),
+    );
+    expect(file.toString('latin1', partBytes - bytes)).toBe(config.replace(/;.*/, '\n'.repeat(9)));
+  },
+);
+
+it('removes them from a reconfiguration in a log', async () => {
   const reconfig = txn(1, opcodes.reconfig, (writer) => {
     writer.writeString('/zookeeper/config');
     writer.writeString('server.1=zk-1:2888:3888:participant;0.0.0.0:2181\nversion=1');
     writer.writeInt32(-1);
   });
-  const log = edited('log.1', txnLog(reconfig));
+  const log = await edited('log.1', txnLog(reconfig));
   expect(readLogContent(log, fileHeaderBytes).kind).toBe('txn');
   expect(log.toString('latin1')).toMatch(/3888:participant\n+version=1/);
 });

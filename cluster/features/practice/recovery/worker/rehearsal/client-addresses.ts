@@ -3,90 +3,139 @@
  * that znode as its files have it, and a client such as Curator would then leave the rehearsal for those servers. No
  * length changes, and only a checksum that matched is computed again, so that a damaged file stays damaged.
  */
-import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { gzipSync } from 'node:zlib';
+import {
+  closeSync,
+  createReadStream,
+  createWriteStream,
+  openSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeSync,
+} from 'node:fs';
+import { pipeline } from 'node:stream/promises';
+import { createGzip } from 'node:zlib';
 import { MalformedInput } from '#base/bytes.ts';
 import { configPath } from '#base/path.ts';
-import { decompress } from '#engine/runtime/text-file.ts';
-import { fileHeaderBytes, readLogContent, recordHeaderBytes } from '#zookeeper-files/format/txn-log.ts';
+import { draftOf } from '#engine/runtime/durable-file.ts';
+import { readChunks, readRange } from '#engine/runtime/text-file.ts';
+import { fileHeaderBytes, recordHeaderBytes } from '#zookeeper-files/format/txn-log.ts';
 import { NativeAdler32 } from '#zookeeper-files/tree/native-adler32.ts';
-import { decompressSnappy } from '#zookeeper-files/tree/snappy.ts';
+import { snappyBlocks } from '#zookeeper-files/tree/snappy.ts';
 
-/** Node reads no larger file at once. */
-const fileBytesMax = 2 ** 31 - 1;
+/** A file is read in parts of this size, and no server list is longer. */
+export const partBytes = 2 ** 20;
 /** In a snapshot and in a `reconfig` transaction, the length of the value and the value follow this. */
 const marker = Buffer.from(`\0\0\0${String.fromCharCode(configPath.length)}${configPath}`);
 const sealEnd = Buffer.from('\0\0\0\u0001/');
 /** The seals of a snapshot are within this distance of its end. */
 const trailerBytes = 128;
 
-/** Returns false if the file is too large to edit. Throws system errors. */
-export function removeClientAddresses(file: string, kind: 'snapshot' | 'log'): boolean {
-  if (statSync(file).size > fileBytesMax) return false;
-  const bytes = readUncompressed(file);
-  if (bytes === null || !(kind === 'log' ? editLog(bytes) : editSnapshot(bytes))) return true;
-  // Muster has no Snappy encoder, and a server reads a snapshot in any format.
-  rmSync(file);
-  writeFileSync(file.replace(/\.snappy$/, ''), file.endsWith('.gz') ? gzipSync(bytes, { level: 1 }) : bytes, {
-    mode: 0o600,
-  });
-  return true;
+interface Edit {
+  readonly position: number;
+  readonly bytes: Buffer;
 }
 
-/** Null if the compression is damaged, so that no server can load the file. */
-function readUncompressed(file: string): Buffer | null {
-  const bytes = readFileSync(file);
+/** The checksum of the bytes from `start` to `end` is stored in the four bytes at `position`. */
+interface Checksum {
+  readonly position: number;
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Throws system errors. */
+export async function removeClientAddresses(file: string, kind: 'snapshot' | 'log'): Promise<void> {
+  if (/\.(?:gz|snappy)$/.test(file)) await editCompressed(file);
+  else editFile(file, kind);
+}
+
+async function editCompressed(file: string): Promise<void> {
+  const [plain, isGzip] = [draftOf(file), file.endsWith('.gz')];
+  const read = (position: number, length: number) => readRange(file, position, length);
   try {
-    if (file.endsWith('.snappy')) return Buffer.from(decompressSnappy(bytes));
-    return file.endsWith('.gz') ? decompress(bytes, fileBytesMax) : bytes;
+    const content = isGzip ? readChunks(file) : snappyBlocks(statSync(file).size, read);
+    await pipeline(content, createWriteStream(plain, { mode: 0o600 }));
+    if (!editFile(plain, 'snapshot')) return;
+    if (isGzip)
+      return await pipeline(createReadStream(plain), createGzip({ level: 1 }), createWriteStream(file));
+    // Muster has no Snappy encoder, and a server reads a snapshot in any format.
+    renameSync(plain, file.replace(/\.snappy$/, ''));
+    rmSync(file);
   } catch (failure) {
-    if (failure instanceof MalformedInput) return null;
-    throw failure;
+    // No server can load a file whose compression is damaged.
+    if (!(failure instanceof MalformedInput)) throw failure;
+  } finally {
+    rmSync(plain, { force: true });
   }
 }
 
-function editSnapshot(bytes: Buffer): boolean {
-  const seals: number[] = [];
-  for (let end = bytes.indexOf(sealEnd, -trailerBytes); end !== -1; end = bytes.indexOf(sealEnd, end + 1))
-    if (end >= 8 && bytes.readUInt32BE(end - 4) === checksumOf(bytes.subarray(0, end - 8))) seals.push(end);
-  if (!blankAddresses(bytes)) return false;
-  for (const end of seals) bytes.writeUInt32BE(checksumOf(bytes.subarray(0, end - 8)), end - 4);
+/** Returns false if the file has no client address. */
+function editFile(file: string, kind: 'snapshot' | 'log'): boolean {
+  const edits = findMarkers(file).flatMap((at) => blankAddresses(file, at + marker.length) ?? []);
+  if (edits.length === 0) return false;
+  const matching = (kind === 'log' ? recordChecksums(file, edits) : seals(file)).filter((checksum) =>
+    computeChecksum(file, checksum).equals(readRange(file, checksum.position, 4)),
+  );
+  const descriptor = openSync(file, 'r+');
+  const write = ({ position, bytes }: Edit) => writeSync(descriptor, bytes, 0, bytes.length, position);
+  try {
+    for (const edit of edits) write(edit);
+    // A later seal covers the earlier ones.
+    for (const checksum of matching) write({ ...checksum, bytes: computeChecksum(file, checksum) });
+  } finally {
+    closeSync(descriptor);
+  }
   return true;
 }
 
-function editLog(bytes: Buffer): boolean {
-  const last = bytes.lastIndexOf(marker);
-  let isEdited = false;
-  for (let offset = fileHeaderBytes; offset < last; ) {
-    const content = readLogContent(bytes, offset);
+function findMarkers(file: string): readonly number[] {
+  const { size } = statSync(file);
+  const positions: number[] = [];
+  for (let start = 0; start < size; start += partBytes)
+    positions.push(...positionsOf(marker, readRange(file, start, partBytes + marker.length - 1), start));
+  return positions;
+}
+
+function* positionsOf(wanted: Buffer, part: Buffer, start: number): Generator<number> {
+  for (let at = part.indexOf(wanted); at !== -1; at = part.indexOf(wanted, at + 1)) yield start + at;
+}
+
+/** Turns the part of each server line from its semicolon into empty lines. The value's length is at `position`. */
+function blankAddresses(file: string, position: number): Edit | null {
+  const header = readRange(file, position, 4);
+  const length = header.length < 4 ? 0 : Math.max(0, Math.min(header.readInt32BE(), partBytes));
+  const text = readRange(file, position + 4, length).toString('latin1');
+  const blanked = text.replace(/(?<=^server\.\d+=[^;\n]*);.*/gm, (part) => '\n'.repeat(part.length));
+  return blanked === text ? null : { position: position + 4, bytes: Buffer.from(blanked, 'latin1') };
+}
+
+/** A seal is a checksum in eight bytes, followed by `sealEnd`. */
+function seals(file: string): readonly Checksum[] {
+  const from = Math.max(8, statSync(file).size - trailerBytes);
+  const ends = [...positionsOf(sealEnd, readRange(file, from, trailerBytes), from)];
+  return ends.map((end) => ({ position: end - 4, start: 0, end: end - 8 }));
+}
+
+/** A record has a checksum in eight bytes, its length, its content and an end mark. */
+function recordChecksums(file: string, edits: readonly Edit[]): readonly Checksum[] {
+  const checksums: Checksum[] = [];
+  for (let offset = fileHeaderBytes; offset < (edits.at(-1)?.position ?? 0); ) {
+    const start = offset + recordHeaderBytes;
+    const end = start + readRange(file, start - 4, 4).readInt32BE();
     // A server reads no further than this either.
-    if (content.kind !== 'txn') break;
-    const record = bytes.subarray(offset + recordHeaderBytes, offset + content.sizeBytes - 1);
-    if (blankAddresses(record)) {
-      bytes.writeUInt32BE(checksumOf(record), offset + 4);
-      isEdited = true;
-    }
-    offset += content.sizeBytes;
+    if (end <= start) break;
+    if (edits.some(({ position }) => position >= start && position < end))
+      checksums.push({ position: offset + 4, start, end });
+    offset = end + 1;
   }
-  return isEdited;
+  return checksums;
 }
 
-/** Turns the part of each server line from its semicolon into empty lines. */
-function blankAddresses(bytes: Buffer): boolean {
-  let isEdited = false;
-  for (let at = bytes.indexOf(marker); at !== -1; at = bytes.indexOf(marker, at + 1)) {
-    const start = at + marker.length + 4;
-    const text =
-      start > bytes.length ? '' : bytes.toString('latin1', start, start + bytes.readInt32BE(start - 4));
-    const blanked = text.replace(/(?<=^server\.\d+=[^;\n]*);.*/gm, (part) => '\n'.repeat(part.length));
-    bytes.write(blanked, Math.min(start, bytes.length), 'latin1');
-    isEdited ||= blanked !== text;
-  }
-  return isEdited;
-}
-
-function checksumOf(bytes: Uint8Array): number {
+function computeChecksum(file: string, { start, end }: Checksum): Buffer {
   const checksum = new NativeAdler32();
-  checksum.push(bytes);
-  return checksum.value;
+  for (let at = start; at < end; at += partBytes)
+    checksum.push(readRange(file, at, Math.min(partBytes, end - at)));
+  const bytes = Buffer.alloc(4);
+  bytes.writeUInt32BE(checksum.value);
+  return bytes;
 }

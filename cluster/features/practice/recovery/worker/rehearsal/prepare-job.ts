@@ -65,8 +65,7 @@ export function prepareRehearsalJob({
       isObserver: known.some((line) => line.id === id && line.isObserver),
     }));
     const hasIds = copies.some(({ myid }) => myid !== null);
-    const hasClientAddresses = serverLinesOf(tree).some((line) => line.includes(';'));
-    let keepsAddresses = false;
+    const copied: Pick<FoundFile, 'path' | 'kind'>[] = [];
     const servers = ids.map((id): RehearsedServer => {
       const copy = copies[copyIds.indexOf(id)];
       const myid = copy !== undefined && hasIds ? copy.myid : id;
@@ -75,9 +74,7 @@ export function prepareRehearsalJob({
         copy?.files ?? [],
         myid === null ? null : memberOfId(myid),
       );
-      for (const { path, kind } of hasClientAddresses ? files : [])
-        if ((kind === 'snapshot' || kind === 'log') && !removeClientAddresses(path, kind))
-          keepsAddresses = true;
+      copied.push(...files);
       const listed = ids.length === 1 ? [] : (lists[copyIds.indexOf(id)] ?? everyone);
       return {
         member: memberOfId(id),
@@ -86,12 +83,12 @@ export function prepareRehearsalJob({
         listed: listed.map((line) => ({ member: memberOfId(line.id), isObserver: line.isObserver })),
       };
     });
+    for (const { path, kind } of serverLinesOf(tree).some((line) => line.includes(';')) ? copied : [])
+      if (kind === 'snapshot' || kind === 'log') await removeClientAddresses(path, kind);
     const unread = listUnread(scan.copies);
-    const warnings = keepsAddresses ? [rehearsalMessages.storedClientPorts] : [];
     const differences = [
       ...unread,
       ...missing,
-      ...warnings,
       ...servers
         .filter(({ copy }) => copy === null)
         .map(({ member, originalId }) => rehearsalMessages.absentServer({ member, id: String(originalId) })),
@@ -102,7 +99,7 @@ export function prepareRehearsalJob({
       ...(copies.some(({ folders }) => folders.length > 1) ? [rehearsalMessages.oneFolder] : []),
     ];
     const requiresLogin = await findsRequiredLogin(paths, relativeTo);
-    return ok({ servers, differences, warnings, unread, requiresLogin, ...measured });
+    return ok({ servers, differences, unread, requiresLogin, ...measured });
   }).finally(() => rmSync(temporaryFolder, { recursive: true, force: true }));
 }
 
