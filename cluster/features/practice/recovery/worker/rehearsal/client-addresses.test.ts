@@ -60,6 +60,17 @@ it('keeps the compression and the damage of a snapshot', async () => {
   expect(plain.subarray(-80)).not.toEqual(snapshot.subarray(-80));
 });
 
+it('stores a Snappy snapshot with such addresses uncompressed', async () => {
+  const config = Buffer.from('\0\0\0\u0011/zookeeper/config\0\0\0\u0010server.1=a:1:2;3');
+  // The block has its length and one literal.
+  const block = Buffer.concat([Buffer.of(config.length, (config.length - 1) << 2), config]);
+  const header = Buffer.from('\x82SNAPPY\0\0\0\0\x01\0\0\0\x01\0\0\0', 'latin1');
+  writeFileSync(join(folder, 'snapshot.1.snappy'), Buffer.concat([header, Buffer.of(block.length), block]));
+  await removeClientAddresses(join(folder, 'snapshot.1.snappy'), 'snapshot');
+  expect(readdirSync(folder)).toEqual(['snapshot.1']);
+  expect(readFileSync(join(folder, 'snapshot.1'), 'utf8')).toBe(String(config).replace(';3', '\n\n'));
+});
+
 it.each([10, 40])(
   'removes them from a file of several parts, %i bytes before the end of one',
   async (bytes) => {
