@@ -1,4 +1,4 @@
-/** Removes the secrets from data that is made to be passed on, such as a diagnosis or a report. */
+/** Removes the secrets from data that users share, such as a diagnosis or a report. */
 
 import { type DisplayText, isDisplayText, LocalizedMessage } from '#i18n/message.ts';
 import { isSecretName, removed, type SecretRemover, secretRemover } from './secrets.ts';

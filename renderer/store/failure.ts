@@ -11,7 +11,7 @@ export interface Failure {
   readonly what: DisplayText;
   /** The server's explanation and next step. Replaces the generic advice for `code`. */
   readonly advice?: DisplayText;
-  /** Tells apart the causes of a denied access, for a form that offers a way around one of them. */
+  /** Identifies why access was denied, so that a form can offer the matching option. */
   readonly reason?: string;
 }
 

@@ -1,4 +1,4 @@
-/** Removes the secrets from a drill's report, which is made to be passed on. */
+/** Removes the secrets from a drill's report, which users share. */
 import { z } from 'zod';
 import type { DrillReport } from '#api/drills/drill-report.ts';
 import type { OperatorAction } from '#api/drills/drills.ts';

@@ -6,7 +6,7 @@ import { isInFolder } from '#features/shared/tree-files/in-folder.ts';
 /** `TMPFS_MAGIC` and `RAMFS_MAGIC` of Linux. */
 const memoryFileSystems = [0x0102_1994, 0x8584_58f6];
 
-/** The real path of the first such folder. The place in which Muster has put the ensemble does not count. */
+/** Returns the real path of the first such folder. The ensemble's own folder is exempt, because Muster chose it. */
 export function findVolatileFolder(folders: readonly string[], ensembleFolder: string): string | undefined {
   const [own, ownDevice] = [realpathSync(ensembleFolder), statSync(ensembleFolder).dev];
   return folders

@@ -83,8 +83,8 @@ interface AuthorizeOptions {
 /**
  * Authorizes the snapshot and restore commands. As in ZooKeeper, the caller needs all permissions on the root
  * znode (`Commands.handleAuthentication`, `handleAuthorization`). The root is usually open, so the caller also
- * needs the access to each znode that the command gives. The `Authorization` header is either `digest user:password`
- * or `ip`. Returns null if the request is authorized.
+ * needs permission for every znode that the command reads or replaces. The `Authorization` header is either
+ * `digest user:password` or `ip`. Returns null if the request is authorized.
  */
 function authorize(
   request: AdminRequest,

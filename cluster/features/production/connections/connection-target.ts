@@ -53,7 +53,7 @@ export function defaultSettings(servers: string): ConnectionSettings {
 
 /**
  * Keeps the login and the TLS files, and replaces everything that selects a server or a subtree. `relay` is a local
- * address, a space, and the name of the host to which it leads. For a rehearsal, its digest user follows.
+ * address, a space, and the name of the host to which it leads. For a rehearsal, a space and a digest user follow.
  */
 export function throughRelay<Settings extends ConnectionSettings>(connection: Settings, relay: string) {
   const [servers = '', name = '', user] = relay.split(' ');

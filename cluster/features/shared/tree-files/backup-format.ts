@@ -5,7 +5,7 @@
  *   gzip member:         the snapshot
  *   empty gzip members:  Muster's own state and log entries (extra-fields.ts)
  *
- * `gunzip` yields the snapshot. Apache ZooKeeper can start from the file if it is named `snapshot.ZXID.gz`.
+ * `gunzip` yields the snapshot. ZooKeeper 3.6 and later can start from the file if it is named `snapshot.ZXID.gz`.
  */
 
 import { createHash } from 'node:crypto';

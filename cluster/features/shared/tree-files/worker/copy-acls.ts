@@ -26,7 +26,8 @@ export function exportedAcl(acl: readonly Acl[], isHidden: boolean): readonly Ac
 
 /**
  * Gives `credential` all permissions on each znode that is not open to all. Below a znode that not
- * everyone can read, its readers take the place of `world`. A znode whose ACL the file does not have needs the login.
+ * everyone can read, the identities that can read it replace `world`.
+ * A znode without an ACL in the file needs the login.
  */
 export function protectCopy(
   { tree, specified }: { readonly tree: Tree; readonly specified: SpecifiedFields | null },
