@@ -2,6 +2,7 @@
  * Removes passwords, digests, keys and tokens from text. The script of `muster collect` gets the same patterns as POSIX
  * expressions, so they have no lookarounds, except for the two that `secretKey` and `pathKey` add.
  */
+import { chineseSecretLabel } from './secret-label.zh.ts';
 import { anyWordPattern } from './word-pattern.ts';
 
 export const removed = '[removed]';
@@ -85,8 +86,7 @@ const labelledSecrets: readonly SecretRule[] = [
   [String.raw`\bpassw(?:or)?d (?:is |was )?`, ...quoted, bytes, including(String.raw`\S`, String.raw`\d`, 4)],
   // These words also occur in harmless names, so they count only at the end of one.
   [String.raw`(?:\w[._](?:auth|key) ?=|"auth\\*" ?:) ?`, ...value],
-  // "Password" in Chinese, also with a full-width colon.
-  ['(?:密码|口令) ?(?:[=:]|：) ?', String.raw`\S+`],
+  [chineseSecretLabel, String.raw`\S+`],
   ['sshpass -p ?|keytool .* -new ', ...quoted, String.raw`\S+`],
   // Java's and Kafka's parsers of JAAS entries quote the word at which they fail.
   [String.raw`], found \[`, ['.+', ']']],
