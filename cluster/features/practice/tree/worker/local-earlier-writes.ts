@@ -12,7 +12,7 @@ import { toReplayTarget } from '#features/shared/tree-files/worker/replay-target
 import { readEnsembleTree } from '#features/shared/tree-files/worker/zookeeper-tree.ts';
 import { missingSince } from '#features/shared/znodes/subtree/missing-since.ts';
 import type { Destination, EarlierWrites, MergeRequest } from '#features/shared/znodes/subtree/target.ts';
-import { digestOf } from '#features/shared/znodes/undo/files/undo-format.ts';
+import { knownVersionOf } from '#features/shared/znodes/subtree/versions.ts';
 import { backupErrors } from '#i18n/messages/backup.en.ts';
 import { partsOf } from '#zookeeper-files/log/record-view.ts';
 import type { TxnObserver } from '#zookeeper-files/tree/server-tree.ts';
@@ -109,8 +109,8 @@ class PastZnodes {
     }
     this.#existing.add(path);
     this.deletedAt.delete(path);
-    const { version, data } = znode;
+    const { version } = znode;
     if (version > 0 && version >= (this.versions.get(path)?.version ?? 0))
-      this.versions.set(path, { version, digest: digestOf(data) });
+      this.versions.set(path, knownVersionOf(znode));
   }
 }

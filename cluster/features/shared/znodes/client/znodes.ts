@@ -13,7 +13,6 @@ import { createPart, createZkClient, expectKind, openAcl } from '#client/client.
 import type { ZkClientOptions } from '#client/client-options.ts';
 import type { ClientState } from '#client/session.ts';
 import type { Znodes } from '#control/console-server/ports.ts';
-import { planVersion } from '#engine/store/merge/znode-writes.ts';
 import { znodesErrors } from '#i18n/messages/znodes.en.ts';
 import { ChangeWatches } from './change-watches.ts';
 import { ChildrenPages } from './children-pages.ts';
@@ -232,7 +231,11 @@ function createWrites(
       const tooLarge = await sizeError(path, bytes, acl);
       if (tooLarge !== null) return fail(tooLarge);
       if (version !== undefined && mode === 'persistent') {
-        const raising = planVersion(path, { data: bytes, from: 0, to: version });
+        const raising = Array.from(
+          { length: version },
+          (_, index) =>
+            ({ kind: 'setData', path, data: index === version - 1 ? bytes : null, version: index }) as const,
+        );
         const parts = [createPart({ path, acl: acl ?? openAcl }), ...raising];
         const created = await runRequest(path, (client) => client.multi(parts));
         return created.ok ? ok({ path }) : created;

@@ -4,11 +4,14 @@
  */
 import type { MergeStep } from '#engine/store/merge/merge-trees.ts';
 import { planVersion } from '#engine/store/merge/znode-writes.ts';
+import type { Znode } from '#engine/store/znode.ts';
 import { digestOf } from '#features/shared/znodes/undo/files/undo-format.ts';
 import { type EarlierWrites, type MergeRequest, recordsVersions } from './target.ts';
 import { versionAfter, withoutVersionWrites } from './transactions.ts';
 
 const noData = new Uint8Array();
+
+export const knownVersionOf = ({ version, data }: Znode) => ({ version, digest: digestOf(data) });
 
 /** By default, versions are kept where clients know the znodes: after an undo or a move, and at their own paths. */
 export function keepsVersions({ keepVersions, purpose, source, to }: MergeRequest): boolean {
