@@ -166,8 +166,17 @@ describe('the rate of a loop', () => {
     expect(judge(arrivals('a', 1), arrivals('a2', 2), 60, 240)).toMatchObject({ kinds: [], isPending: true });
   });
 
-  it('is reported as undecided if the count fits both one loop and two', () => {
-    const { kinds, notes, isPending } = judge(alone(every(16, [0, 1, 2, 3])), alone(every(2, [0])), 240);
+  it.each([16, 9])('is undecided if a short control fits one loop and two: %i in 8 s', (count) => {
+    const { kinds, notes, isPending } = judge(
+      alone(every(16, [0, 1, 2, 3])),
+      alone(
+        every(
+          32,
+          Array.from({ length: count }, (_, index) => Math.floor((index * 32) / count)),
+        ),
+      ),
+      240,
+    );
     expect([kinds, isPending, notes.join()]).toEqual([[], false, expect.stringMatching(/^Not decided: /)]);
   });
 });

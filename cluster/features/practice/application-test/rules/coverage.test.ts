@@ -89,6 +89,15 @@ it.each([
   expect(String(controlSummary(expectationFrom(control), []))).toContain(expected);
 });
 
+it('does not name the requests that create a removed container again', () => {
+  const sends = [
+    ['exists', '/lock'],
+    ['create-container', '/lock'],
+  ] as const;
+  const control = record((step) => [{ owns: ['/a'], sends: step % 50 === 0 ? sends : [] }]);
+  expect(String(controlSummary(expectationFrom(control), []))).not.toContain('/lock');
+});
+
 it('says that a run has too many paths to compare their names', () => {
   const registered = () => record(() => [{ owns: ['/a'] }]);
   const [expectation, run] = [expectationFrom(registered()), registered()];
