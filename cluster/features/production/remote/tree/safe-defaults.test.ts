@@ -264,6 +264,16 @@ describe('a data version', () => {
     expect(await versionOf('/app/epoch')).toBe(0);
   });
 
+  it('exceeds that of a znode that was deleted without being readable', async () => {
+    await create({ '/hidden': 'old' }, onlyAnn);
+    const file = await exported('/hidden');
+    await set('/hidden', 'new', 2);
+    const selection = { paths: ['/hidden'], seen: String(2 ** 52), notSaved: 1 };
+    unwrap(await deleteSubtrees(targetOf(accessFor(sessions, 'anonymous')), selection, reporter));
+    unwrap(await importFile(file));
+    expect(await versionOf('/hidden')).toBe(3);
+  });
+
   it('is raised without confirmation on a znode that a client has created again with the same value', async () => {
     const file = await exported('/app');
     await erase('/app/epoch');

@@ -190,7 +190,7 @@ async function saveAndDelete(
 function recordOf(znode: VisitedZnode): UndoRecord {
   const { path } = znode;
   if (znode.stat?.ephemeralOwner) return { path, change: 'deleted', isEphemeral: true };
-  if (!znode.isReadable) return { path, change: 'deleted' };
+  if (!znode.isReadable) return { path, change: 'deleted', version: znode.stat?.version };
   const { data, acl, stat } = znode;
   const { version, aversion } = stat;
   return {

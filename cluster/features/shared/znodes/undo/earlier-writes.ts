@@ -78,10 +78,10 @@ function sinceFirstImport(files: readonly FoundFile[], request: MergeRequest): r
 
 /** The version that a write was about to leave counts too, because the write may have been applied. */
 function noteVersions(
-  { path, change, old, value }: Extract<UndoLine, { change: string }>,
+  { path, change, old, value, version: ofUnreadable = 0 }: Extract<UndoLine, { change: string }>,
   versions: Versions,
 ): void {
-  const version = value?.version ?? old?.version ?? 0;
+  const version = value?.version ?? old?.version ?? ofUnreadable;
   if (version <= (versions.get(path)?.version ?? 0)) return;
   // The record of an ACL change has no value, so it matches none.
   const digest = value?.digest ?? (old && change === 'deleted' ? digestOf(decodeData(old)) : '');

@@ -74,6 +74,8 @@ const undoRecord = z.strictObject({
       sequence: z.number(),
     })
     .optional(),
+  /** The data version of a deleted znode that is unreadable. */
+  version: z.number().optional(),
   /** The value and the ACL that the write leaves, by which a later change is recognized. */
   value: z.strictObject({ digest: z.string(), version: z.number() }).optional(),
   acl: z.strictObject({ entries: aclEntries, version: z.number() }).optional(),
