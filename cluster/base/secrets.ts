@@ -112,6 +112,7 @@ export const unnamedSecrets: readonly SecretRule[] = [
   [String.raw`:thin:[\w.-]{1,100}/`, [String.raw`[^\s@]{1,200}`, '@']],
   [String.raw`\w:`, [String.raw`[^\s:]{1,200}`, String.raw`@tcp\(`]],
   [String.raw`[?&][\w-]{0,30}(?:sig|signature|key|auth)=`, String.raw`[^\s&'"]+`],
+  [String.raw`(?://hooks\.[\w.]{1,60}|/webhook(?:s|b2)?)/`, String.raw`[^\s'"]{20,}`],
   // Tokens that are recognizable without a name.
   [
     String.raw`\b`,

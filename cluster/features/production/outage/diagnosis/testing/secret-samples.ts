@@ -21,6 +21,8 @@ export const secretSamples = [
   'keytool -list -storepass «changeit» -keystore zk.jks',
   'curl -u admin:«abc» localhost:8080/commands',
   'addauth digest app:«abc»',
+  'POST https://hooks.example.com/«services/T0/B0/abcdefghij0123» failed',
+  'url https://chat.example.com/api/webhooks/«1234/abcdefghij0123456789»',
   'setAcl /a digest:app:«abc:cdrwa»',
   "ACL 31,s{'digest,'app:«D/InIHSb7yEEbrWz8b9l71RjZJU=}»",
   'auth app:«D/InIHSb7yEEbrWz8b9l71RjZJU=» failed',
