@@ -54,7 +54,7 @@ export class ImportRecords {
     );
   }
 
-  /** Call this before Muster deletes znodes in these subtrees, so that a repeated import creates them again. */
+  /** Call this when Muster deletes znodes in these subtrees, so that a repeated import creates them again. */
   noteDeletion(roots: readonly string[]): Result<null, ApiError> {
     // An unreadable file prevents only imports, which report it.
     if (!this.#read().ok) return ok(null);

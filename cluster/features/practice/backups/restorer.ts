@@ -114,7 +114,7 @@ export class Restorer {
     return this.#execute({ source: null, part }, request, control);
   }
 
-  /** Call this before Muster deletes znodes in these subtrees, so that a repeated import creates them again. */
+  /** Call this when Muster deletes znodes in these subtrees, so that a repeated import creates them again. */
   noteDeletion(roots: readonly string[]): Result<null, ApiError> {
     return new ImportRecords(this.#imports).noteDeletion(roots);
   }

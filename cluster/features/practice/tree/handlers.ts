@@ -29,8 +29,8 @@ export function treeHandlers(
     'tree.survey': ({ paths }) => tree.scan(paths),
     'tree.planCopy': (input) => tree.planCopy(input),
     'znode.delete': async (input) => {
-      const noted = tree.noteDeletion([input.path]);
-      return noted.ok ? znodes.remove(input) : noted;
+      const removed = await znodes.remove(input);
+      return removed.ok ? tree.noteDeletion([input.path]) : removed;
     },
     'tree.begin': async (input) => {
       const noted = input.kind === 'delete' ? tree.noteDeletion(input.paths) : null;
