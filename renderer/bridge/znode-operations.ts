@@ -60,7 +60,7 @@ async function createZnode(
 ): Promise<Result<CommandOutput<'znode.create'>, Failure>> {
   const encoded = encodeBytes(await compressBytes(data, compression));
   const chosen = acl && { acl: [...acl] };
-  const request = { path, data: encoded, mode, ...chosen, ...(version && { version }) };
+  const request = { path, data: encoded, mode, ...chosen, ...(version && { initialVersion: version }) };
   const created = await channel.command('znode.create', request);
   if (created.ok || created.error.code !== 'noNode' || !createsParents) return created;
   const proposed = await proposeAcl((name, input) => channel.command(name, input), parentPath(path));

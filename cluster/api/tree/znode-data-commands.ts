@@ -69,7 +69,7 @@ export const znodeDataCommands = {
       /** Null is the open ACL. Without this field, the znode gets its parent's ACL. */
       acl: z.array(znodeAcl).min(1).nullable().optional(),
       /** The data version of a persistent znode that replaces a deleted one. It needs the WRITE permission. */
-      version: z.number().int().min(1).max(repeatedWritesMax).optional(),
+      initialVersion: z.number().int().min(1).max(repeatedWritesMax).optional(),
     }),
     /** The created path, including any sequence number. */
     output: z.object({ path: z.string() }),

@@ -83,7 +83,7 @@ async function recreateEdited(acl: ZnodeAcl[]): Promise<void> {
 it('recreates an edited znode with its ACL and a higher version', async () => {
   const acl = writableByAll;
   await recreateEdited(acl);
-  expect(inputsOf('znode.create')).toMatchObject([{ path: '/app/key', acl, version: 1 }]);
+  expect(inputsOf('znode.create')).toMatchObject([{ path: '/app/key', acl, initialVersion: 1 }]);
 });
 
 it('asks before it recreates a znode whose ACL does not allow raising its version', async () => {
@@ -116,7 +116,7 @@ it('recreates a znode from its history with its ACL', async () => {
   await open('/gone');
   await click('Show history');
   await click('Recreate with this value');
-  expect(inputsOf('znode.create')).toMatchObject([{ path: '/gone', acl: writableByAll, version: 5 }]);
+  expect(inputsOf('znode.create')).toMatchObject([{ path: '/gone', acl: writableByAll, initialVersion: 5 }]);
 });
 
 it('needs a custom ACL below a parent whose ACL is hidden, and proposes none that a server rejects', async () => {

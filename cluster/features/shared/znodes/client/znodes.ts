@@ -218,7 +218,7 @@ function createWrites(
     return accepted.value ? null : znodesErrors.aboveMaxBuffer({ size: length, path });
   }
   return {
-    async create({ path, data, mode, acl: requested, version }) {
+    async create({ path, data, mode, acl: requested, initialVersion: version }) {
       const refusal = aclError(path, requested ?? []);
       if (refusal !== null) return fail(refusal);
       const chosen =
