@@ -129,6 +129,17 @@ it('opens the new servers with the new protection after an edit', async () => {
   expect(JSON.stringify(await ask('znode.delete', { path: '/a', version: 0 }))).toContain('read-only');
 });
 
+it('stays closed if it is closed while an edit opens it again', async () => {
+  const { service, address, edit } = await opened(
+    testConnection((await standalone('0x5')).address).connection,
+  );
+  const edited = edit({ environment: 'production' });
+  await Promise.resolve();
+  await service.forConsole(null).close({ id: 'test' });
+  await edited;
+  await expect.poll(address, { timeout: 10_000 }).toBe('');
+});
+
 it('reports data that went back between two runs, also after an edit, until it is accepted', async () => {
   const server = await standalone('0x90');
   const { connection } = testConnection(server.address);

@@ -111,7 +111,8 @@ export class ConnectionService implements ConnectionSource {
         return access.ok ? testConnection(input) : access;
       },
       open: (input) => this.open(input),
-      close: (input) => this.#closeConnection(input.id),
+      // An edit that is being followed would open the connection again.
+      close: ({ id }) => this.#following.then(() => this.#closeConnection(id)),
     };
   }
 
