@@ -106,7 +106,7 @@ const shortProcesses =
 const sharedWorkers = {
   ...withProcesses,
   isolate: false,
-  setupFiles: [...setup, 'cluster/verify/e2e/testing/end-test-file.ts'],
+  setupFiles: [...setup, 'verify/e2e/testing/end-test-file.ts'],
 };
 const slow = { ...sharedWorkers, testTimeout: 360_000, hookTimeout: 240_000 };
 /** React logs its warnings only in a development build, which is slower. These tests reach every screen with it. */
@@ -163,13 +163,7 @@ const configuration = defineConfig({
     sequence: { sequencer: LongFilesFirst },
     coverage: {
       include: ['{cluster,electron,renderer}/**/*.{ts,tsx}'],
-      exclude: [
-        ...ignored,
-        '**/*.{d,test}.{ts,tsx}',
-        '**/testing/**',
-        'cluster/verify/**',
-        'renderer/gallery/**',
-      ],
+      exclude: [...ignored, '**/*.{d,test}.{ts,tsx}', '**/testing/**', 'renderer/gallery/**'],
       reporter: ['text-summary', 'html', 'json'],
       reportOnFailure: true,
     },
@@ -179,7 +173,7 @@ const configuration = defineConfig({
         test: {
           ...inProcess,
           name: 'unit',
-          include: ['{cluster,build,electron,renderer}/**/*.test.ts'],
+          include: ['{cluster,build,electron,renderer,verify}/**/*.test.ts'],
           exclude: [...ignored, ...nonUnitTests, ...omitted],
         },
       },
@@ -239,7 +233,7 @@ const configuration = defineConfig({
           name: 'paxos',
           env: { ...shortProcesses, TEST_ENGINE: 'paxos' },
           maxWorkers: workers.process,
-          include: ['cluster/verify/e2e/interop/{java-client,zkcli,kazoo}.interop.test.ts'],
+          include: ['verify/e2e/interop/{java-client,zkcli,kazoo}.interop.test.ts'],
           sequence: { groupOrder: 2 },
         },
       },

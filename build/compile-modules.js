@@ -23,7 +23,7 @@ const compiledPath = (file) => `${compiledFolder}/${file.replace(/\.(?:tsx?|js)$
 
 /** Test files stay with Vite, which Vitest's snapshots and reports depend on. @param {string} file */
 const isCompiled = (file) =>
-  /^(?:build|cluster|electron|renderer)\/.*\.(?:tsx?|js)$/.test(file) &&
+  /^(?:build|cluster|electron|renderer|verify)\/.*\.(?:tsx?|js)$/.test(file) &&
   !testFile.test(file) &&
   !file.endsWith('.d.ts') &&
   !file.startsWith('build/canary/');

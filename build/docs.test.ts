@@ -47,7 +47,7 @@ it.each(pages)('has no broken link, anchor or image in %s', (page) => {
 });
 
 it.each(pages)('mentions only existing source paths in %s', (page) => {
-  const paths = findAll(read(page), /(?<=`)(build|cluster|docs|electron|renderer)\/[\w./-]+(?=`)/g);
+  const paths = findAll(read(page), /(?<=`)(build|cluster|docs|electron|renderer|verify)\/[\w./-]+(?=`)/g);
   expect(paths.filter((path) => stat(path) === undefined)).toEqual([]);
 });
 

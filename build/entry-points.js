@@ -1,4 +1,4 @@
-// Roots of the import graph in addition to cluster/bin and the tests.
+// Roots of the import graph in addition to the `bin` folders and the tests.
 export const entries = [
   'cluster/api/runbook/raw-import.d.ts',
   'cluster/control/drivers/java/raw-import.d.ts',
@@ -12,7 +12,7 @@ export const entries = [
   'build/measure-file.ts',
   'build/seed-tests.ts',
   'build/skip-quick-tests.ts',
-  'cluster/verify/e2e/testing/end-test-file.ts',
+  'verify/e2e/testing/end-test-file.ts',
   'renderer/views/testing/dom-setup.ts',
   'renderer/testing/browser-setup.ts',
   'build/make.js',

@@ -16,7 +16,7 @@ if (!numbers.every((value) => /^[1-9]\d*$/.test(value))) {
   process.exit(2);
 }
 const vitest = join(repositoryRoot, 'node_modules/vitest/vitest.mjs');
-const args = ['run', 'cluster/verify/e2e/fuzz.test.ts', '--project', 'unit', '--disable-console-intercept'];
+const args = ['run', 'verify/e2e/fuzz.test.ts', '--project', 'unit', '--disable-console-intercept'];
 const { status } = spawnSync(process.execPath, [vitest, ...args], {
   cwd: repositoryRoot,
   stdio: 'inherit',

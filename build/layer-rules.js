@@ -7,7 +7,7 @@ import {
   hostChanges,
   isBelow,
   layerOf,
-  programsFolder,
+  programFolders,
   testFile,
   testImports,
   testPackages,
@@ -36,7 +36,8 @@ function checkFileImport(importer, layer, imported) {
   if (hostChanges.files.includes(imported) && !mayChangeHosts)
     return `imports ${imported}, but only the runner may change a host`;
   if (layerOf(imported) === layer) return null;
-  if (isBelow(imported, programsFolder)) return `imports ${imported}, which is an entry point`;
+  if (programFolders.some((folder) => isBelow(imported, folder)))
+    return `imports ${imported}, which is an entry point`;
   const allowed = [...layer.imports, ...extraTestImports(importer)];
   // Permission for a layer does not extend to the layers nested in it.
   const isWholeTree = (/** @type {string} */ folder) => !folder.includes('/');
@@ -190,7 +191,8 @@ function cyclesBetween(graph, folderPattern) {
 }
 
 /** @param {string} file */
-const isProgram = (file) => isBelow(file, programsFolder) && file.split('/').length === 3;
+const isProgram = (file) =>
+  programFolders.some((folder) => isBelow(file, folder)) && file.split('/').length === 3;
 
 /** @param {ModuleGraph} graph @returns {string[]} one message per unreachable file */
 export function unreachableFiles(graph) {

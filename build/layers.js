@@ -251,12 +251,14 @@ export const layers = [
     ['commander', 'open', 'string-width', 'wrap-ansi', 'zod'],
   ),
 
+  { folder: 'cluster/bin', runtime: 'node', imports: ['cluster'], packages: ['commander', 'ws', 'zod'] },
+
   // The verification tools are not shipped.
-  pureLayer('verify/simulator', ['api', ...replica, faultInjection, 'features/shared/checkers']),
-  ...['verify', 'bin'].map((folder) => ({
-    ...nodeLayer(folder, [], ['commander', 'ws', 'zod']),
-    imports: ['cluster'],
-  })),
+  {
+    ...pureLayer('', ['api', ...replica, faultInjection, 'features/shared/checkers']),
+    folder: 'verify/simulator',
+  },
+  { folder: 'verify', runtime: 'node', imports: ['cluster', 'verify'], packages: ['commander', 'ws', 'zod'] },
 
   {
     folder: 'electron/main',
@@ -360,7 +362,7 @@ export const layers = [
   {
     folder: 'renderer/testing',
     runtime: 'renderer',
-    imports: ['renderer', 'cluster', 'build/make.js'],
+    imports: ['renderer', 'cluster', 'verify', 'build/make.js'],
     packages: [],
   },
   { folder: 'renderer/e2e', runtime: 'renderer', imports: [], packages: [] },
@@ -426,22 +428,24 @@ export const hostChanges = {
 };
 
 /**
- * Additional imports allowed in tests, which use real components instead of mocks. `cluster/bin` is never
+ * Additional imports allowed in tests, which use real components instead of mocks. A `bin` folder is never
  * allowed: tests start those programs as processes.
  */
 export const testImports = {
-  cluster: ['cluster', 'build/make.js', 'build/sample-size.ts'],
+  cluster: ['cluster', 'verify', 'build/make.js', 'build/sample-size.ts'],
+  verify: ['cluster', 'verify', 'build/make.js', 'build/sample-size.ts'],
   electron: [
     'electron',
     'cluster',
+    'verify',
     'build/make.js',
     'renderer/testing/incident-steps.ts',
     'renderer/testing/page-errors.ts',
     'build/electron-binary.js',
     'build/electron-builder.config.js',
   ],
-  renderer: ['renderer', 'cluster', 'build/make.js', 'build/sample-size.ts'],
-  build: ['build', 'cluster/verify/e2e/testing/terminal-client.ts'],
+  renderer: ['renderer', 'cluster', 'verify', 'build/make.js', 'build/sample-size.ts'],
+  build: ['build', 'verify/e2e/testing/terminal-client.ts'],
 };
 export const testPackages = [
   'vitest',
@@ -463,13 +467,13 @@ export const testPackages = [
   'zod',
 ];
 
-/** Each file directly in this folder is a program and must not be imported. */
-export const programsFolder = 'cluster/bin';
+/** Each file directly in these folders is a program and must not be imported. */
+export const programFolders = ['cluster/bin', 'verify/bin'];
 
 export const sourceFile = /\.(ts|tsx|js)$/;
 export const testFile = /\.test\.tsx?$/;
 /** Test support, benchmarks and outage runs. This code follows the import rules for tests, and product code may not import it. */
-export const testSupportFile = /(^|\/)testing\/|^cluster\/(bin|verify)\/(bench|outages?)([-/]|\.ts$)/;
+export const testSupportFile = /(^|\/)testing\/|^verify\/(bin\/)?(bench|outages?)([-/]|\.ts$)/;
 
 /** @param {string} file @param {string} folder */
 export const isBelow = (file, folder) => file === folder || file.startsWith(`${folder}/`);

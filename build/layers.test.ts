@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { biomeOverrides } from './biome-layers.js';
 import { entries } from './entry-points.js';
-import { isBelow, layerOf, layers, programsFolder, type Runtime } from './layers.js';
+import { isBelow, layerOf, layers, programFolders, type Runtime } from './layers.js';
 import { repositoryRoot } from './make.js';
 
 const read = (path: string) => JSON.parse(readFileSync(join(repositoryRoot, path), 'utf8'));
-const clusterLayers = layers.filter(({ folder }) => folder.startsWith('cluster/'));
+const clusterLayers = layers.filter(({ folder }) => /^(cluster\/|verify)/.test(folder));
 
 describe('layer table', () => {
   it('lists each folder once', () => {
@@ -29,7 +29,7 @@ describe('layer table', () => {
   });
 
   it('forbids imports of entry points', () => {
-    expect(layers.filter(({ imports }) => imports.includes(programsFolder))).toEqual([]);
+    expect(layers.filter(({ imports }) => imports.some((path) => programFolders.includes(path)))).toEqual([]);
   });
 
   it('has no dependency cycles', () => {

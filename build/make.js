@@ -15,6 +15,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, extname, join, relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { programFolders } from './layers.js';
 import { writeLicenses } from './licenses.js';
 
 /** @typedef {'renderer' | 'node' | 'electron'} Target */
@@ -43,7 +44,7 @@ const clusterInPage = [
 /** Source folders per target. Test files are ignored because they are never bundled. */
 const targetInputs = {
   renderer: ['renderer', ...clusterInPage.map((name) => `cluster/${name}`), 'electron/preload'],
-  node: ['cluster'],
+  node: ['cluster', 'verify'],
   electron: ['electron', 'cluster'],
 };
 const sharedInputs = ['build/make.js', 'build/licenses.js', 'package.json', 'package-lock.json'];
@@ -99,14 +100,12 @@ function apiRevision() {
 }
 
 /**
- * Maps `cluster/bin/x.ts` to the bundle `dist/node/x.js`.
+ * Maps `cluster/bin/x.ts` or `verify/bin/x.ts` to the bundle `dist/node/x.js`.
  * @returns {Record<string, string>}
  */
 function programs() {
-  const folder = join(repositoryRoot, 'cluster/bin');
-  if (!existsSync(folder)) return {};
-  const files = readdirSync(folder).filter((file) => file.endsWith('.ts') && !testFile.test(file));
-  return Object.fromEntries(files.map((file) => [file.slice(0, -'.ts'.length), join(folder, file)]));
+  const files = programFolders.flatMap(listFiles).filter((file) => file.endsWith('.ts'));
+  return Object.fromEntries(files.map((file) => [basename(file, '.ts'), join(repositoryRoot, file)]));
 }
 
 /**

@@ -72,7 +72,7 @@ function listSourceFiles({ root, folder, skip }) {
   });
 }
 
-const sourceFolders = ['build', 'cluster', 'electron', 'renderer'];
+const sourceFolders = ['build', 'cluster', 'electron', 'renderer', 'verify'];
 /** These files violate the rules on purpose. */
 const canaries = 'build/canary';
 

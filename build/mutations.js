@@ -87,7 +87,7 @@ function runGroup(name, group) {
     ignoreStatic: true,
     // Each run leaves a listener in the worker thread.
     maxTestRunnerReuse: 200,
-    ignorePatterns: ['/*', '!/build', '!/cluster', '!/package.json', '!/vitest.config.ts'],
+    ignorePatterns: ['/*', '!/build', '!/cluster', '!/package.json', '!/verify', '!/vitest.config.ts'],
     disableTypeChecks: false,
     tempDirName: '.stryker-tmp',
     cleanTempDir: 'always',

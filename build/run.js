@@ -1,4 +1,4 @@
-// `node build/run.js NAME args…`: rebuilds if necessary, then runs cluster/bin/NAME.ts.
+// `node build/run.js NAME args…`: rebuilds if necessary, then runs NAME.ts of `cluster/bin` or `verify/bin`.
 import { existsSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -26,7 +26,7 @@ export async function run(name, args) {
         : ['node'],
   });
   const program = join(repositoryRoot, 'dist/node', `${name}.js`);
-  if (!existsSync(program)) throw new Error(`unknown program: cluster/bin/${name}.ts does not exist`);
+  if (!existsSync(program)) throw new Error(`unknown program: no \`bin\` folder has ${name}.ts`);
   if (name === 'muster') returnToCaller(args, process.env);
   process.env['MUSTER_COMMAND'] ??= checkoutCommand();
   process.argv = [process.execPath, program, ...args];

@@ -7,9 +7,9 @@ import { repositoryRoot } from './make.js';
 
 /** The process tests that need only Node and run on every system. `npm test` has those that are not slow. */
 export const smokeFiles = [
-  'cluster/verify/e2e/drill.process.test.ts',
-  'cluster/verify/e2e/member.process.test.ts',
-  'cluster/verify/e2e/znodes.process.test.ts',
+  'verify/e2e/drill.process.test.ts',
+  'verify/e2e/member.process.test.ts',
+  'verify/e2e/znodes.process.test.ts',
 ];
 
 /** `npm test` loads these only after a change in a module that they import. Most take 1.5 s or more. */
@@ -79,11 +79,11 @@ const slowFiles = [
   'cluster/features/production/remote/tree/previews.test.ts',
   'cluster/features/shared/workload/**',
   'cluster/i18n/catalogues.test.ts',
-  'cluster/verify/bench/**',
-  'cluster/verify/e2e/destructive-commands.test.ts',
-  'cluster/verify/e2e/member.process.test.ts',
-  'cluster/verify/e2e/znodes.process.test.ts',
-  'cluster/verify/simulator/**',
+  'verify/bench/**',
+  'verify/e2e/destructive-commands.test.ts',
+  'verify/e2e/member.process.test.ts',
+  'verify/e2e/znodes.process.test.ts',
+  'verify/simulator/**',
   'renderer/views/frame/terminal/client-tools/connect.test.tsx',
   'renderer/views/drills-screen/drills.test.tsx',
   'renderer/views/drills-screen/catalogue.test.tsx',
@@ -133,7 +133,7 @@ export function omittedFiles(env) {
 /** Empty outside the slow run. @param {ReturnType<typeof slowPartOf>} part @param {NodeJS.ProcessEnv} env */
 export function filesWithSlowPart(part, env) {
   if (env['TEST_SLOW'] !== 'true') return [];
-  return ['build', 'cluster', 'electron', 'renderer']
+  return ['build', 'cluster', 'electron', 'renderer', 'verify']
     .flatMap((folder) =>
       readdirSync(join(repositoryRoot, folder), { recursive: true, encoding: 'utf8' }).map(
         (name) => `${folder}/${name.replaceAll('\\', '/')}`,

@@ -8,7 +8,7 @@ const repositoryRoot = dirname(dirname(fileURLToPath(import.meta.url)));
 
 /** The files of each kind of test. CONTRIBUTING.md describes the kinds. */
 const kinds = {
-  unit: /^(?:(?:build|cluster|electron|renderer)\/(?:.*\/)?[^/.]+(?:\.property)?\.test\.ts|renderer\/(?:.*\/)?[^/.]+\.test\.tsx)$/,
+  unit: /^(?:(?:build|cluster|electron|renderer|verify)\/(?:.*\/)?[^/.]+(?:\.property)?\.test\.ts|renderer\/(?:.*\/)?[^/.]+\.test\.tsx)$/,
   process: /\.process\.test\.ts$/,
   interop: /\.interop\.test\.ts$/,
   browser: /\.browser\.test\.ts$/,

@@ -22,10 +22,10 @@ function findLines(pattern: RegExp, candidates = files): readonly string[] {
     );
 }
 
-it('starts each source file in cluster, electron and build with a comment', () => {
+it('starts each source file in cluster, electron, build and verify with a comment', () => {
   const uncommented = files.filter(
     ({ path, lines }) =>
-      /^(cluster|electron|build)\//.test(path) &&
+      /^(cluster|electron|build|verify)\//.test(path) &&
       !testFile.test(path) &&
       !/^(\/\*\*|\/\/)/.test(lines[0] ?? ''),
   );

@@ -1,4 +1,4 @@
-# The shell or the awk of macOS fails on these commands. cluster/verify/e2e/macos has the checks.
+# The shell or the awk of macOS fails on these commands. verify/e2e/macos has the checks.
 
 # rejected
 a=$(case b in b) echo c ;; esac)

@@ -50,7 +50,7 @@ export async function hunt({ name, engine = 'raft', edits, profile, seeds }) {
 
 /** @param {string} outDir @param {readonly import('./mutation.js').Edit[]} edits */
 async function bundleSimulator(outDir, edits) {
-  const input = { sim: join(repositoryRoot, 'cluster/bin/sim.ts') };
+  const input = { sim: join(repositoryRoot, 'verify/bin/sim.ts') };
   const config = serverConfig({ input, outDir, format: 'es', bundle: 'tools' });
   await build({ configFile: false, logLevel: 'warn', ...config, plugins: [mutationPlugin(edits)] });
 }

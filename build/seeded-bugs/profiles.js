@@ -46,7 +46,7 @@ const changes = {
 };
 /** Partitions isolate the leader, alone or with one follower. @param {1 | 2} side */
 const leadersCutOff = (side) => ({
-  file: 'cluster/verify/simulator/nemesis/network-faults.ts',
+  file: 'verify/simulator/nemesis/network-faults.ts',
   original:
     'export function partition(context: FaultContext): Heal | null {\n  const [inside, outside] = splitMembers(context);',
   replacement: `export function partition(context: FaultContext): Heal | null {
@@ -57,7 +57,7 @@ const leadersCutOff = (side) => ({
 /** Directs corruption at the newest log segment. */
 const logDamaged = [
   {
-    file: 'cluster/verify/simulator/disk.ts',
+    file: 'verify/simulator/disk.ts',
     original: 'const path = this.#random.pick(paths);',
     replacement:
       "const path = paths.filter((one) => one.startsWith('log/')).at(-1) ?? this.#random.pick(paths);",
@@ -261,7 +261,7 @@ export const profiles = {
         replacement: 'export const appendMessagesInFlightMax = 1;',
       },
       {
-        file: 'cluster/verify/simulator/nemesis/process-faults.ts',
+        file: 'verify/simulator/nemesis/process-faults.ts',
         original:
           'export function crash(context: FaultContext): Heal | null {\n  const target = pickRunning(context);',
         replacement:
@@ -278,7 +278,7 @@ export function profileEdits(name) {
   return [
     ...edits,
     {
-      file: 'cluster/verify/simulator/options.ts',
+      file: 'verify/simulator/options.ts',
       original: 'const drawn = draw(random);',
       replacement: `const own = draw(random);
         const none = Object.fromEntries(Object.keys(own.faults).map((kind) => [kind, 0]));

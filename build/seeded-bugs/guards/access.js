@@ -1,6 +1,6 @@
 // Seeded bugs in the checks that grant access.
 
-const commandTests = ['cluster/verify/e2e/destructive-commands.test.ts'];
+const commandTests = ['verify/e2e/destructive-commands.test.ts'];
 
 /** @type {readonly import('../mutation.js').GuardBug[]} */
 export const bugs = [

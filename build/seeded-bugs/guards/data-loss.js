@@ -1,6 +1,6 @@
 // Seeded bugs in the commands that delete or overwrite data.
 
-const commandTests = ['cluster/verify/e2e/destructive-commands.test.ts'];
+const commandTests = ['verify/e2e/destructive-commands.test.ts'];
 const undoTests = ['cluster/features/shared/znodes/undo/undo.test.ts'];
 
 /** @type {readonly import('../mutation.js').GuardBug[]} */

@@ -37,5 +37,5 @@ export const bugs = rows.map(([name, breaks, part, original, replacement]) => ({
   name,
   breaks,
   edits: [{ file: `cluster/api/runbook/routine/${part}.sh`, original, replacement }],
-  tests: ['cluster/verify/drill-runs/course/guards.test.ts'],
+  tests: ['verify/drill-runs/course/guards.test.ts'],
 }));

@@ -1,6 +1,6 @@
 /**
  * An in-memory ensemble whose disk writes and message deliveries the test controls. Safety is checked
- * after every step. For full-system simulation, see cluster/verify/simulator.
+ * after every step. For full-system simulation, see verify/simulator.
  */
 
 import { assert } from '#base/assert.ts';

@@ -37,7 +37,7 @@ export async function outageLogs(name: string): Promise<Record<string, string>> 
   return Object.fromEntries(files.map(([path, text]) => [dirname(path), text]));
 }
 
-/** The output that `cluster/verify/outage-runs/record-clients.sh` recorded, by names such as `accessDenied-kazoo.log`. */
+/** The output that `verify/outage-runs/record-clients.sh` recorded, by names such as `accessDenied-kazoo.log`. */
 export const clientLogs = () => archiveTexts(fixturePath('clients.tgz'));
 
 /** The output of `record-refusals.sh` for each release, by names such as `3.9.4/peerType-line.log`. */

@@ -94,7 +94,7 @@ async function runPytest(
     command: '/usr/bin/env',
     folder: suiteFolder,
     args: [
-      `PYTHONPATH=${join(repositoryRoot, 'cluster/verify/e2e/interop')}`,
+      `PYTHONPATH=${join(repositoryRoot, 'verify/e2e/interop')}`,
       'PYTHONDONTWRITEBYTECODE=1',
       `CONTROL_PORT=${control.port}`,
       `SERVERS=${ensemble.ports.map((port) => `127.0.0.1:${port}`).join(',')}`,

@@ -18,10 +18,10 @@ import { drillFolders } from '#drills/service/folders.ts';
 import { DrillHistory } from '#drills/service/history.ts';
 import { makeRunFolder } from '#drills/service/run-folder.ts';
 import { formatDrillProblem } from '#drills/validation/problem.ts';
-import { createDrillJobs, type JobKind, jobKinds } from '#verify/drill-runs/jobs.ts';
-import { formatJobRow, heading } from '#verify/drill-runs/row.ts';
-import { runJobs } from '#verify/drill-runs/run-jobs.ts';
-import { findOrderViolations } from '#verify/drill-runs/score-order.ts';
+import { createDrillJobs, type JobKind, jobKinds } from '../drill-runs/jobs.ts';
+import { formatJobRow, heading } from '../drill-runs/row.ts';
+import { runJobs } from '../drill-runs/run-jobs.ts';
+import { findOrderViolations } from '../drill-runs/score-order.ts';
 
 interface Arguments extends EngineOptions {
   readonly only?: readonly string[];

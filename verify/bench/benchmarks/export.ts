@@ -33,7 +33,7 @@ print(count, (time.monotonic() - start) * 1000)
 client.stop()
 `;
 /** Relative to the bundle in `dist/node`. */
-const javaSource = '../../cluster/verify/bench/benchmarks/PipelinedWalk.java';
+const javaSource = '../../verify/bench/benchmarks/PipelinedWalk.java';
 
 const run = promisify(execFile);
 /** The benchmarks start their own server, so they run once per round instead of once per engine. */

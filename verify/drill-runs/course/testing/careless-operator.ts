@@ -28,7 +28,7 @@ export interface Slip {
 }
 
 const page = readFileSync(
-  new URL('../../../../features/shared/runbook/zookeeper-routine.md', import.meta.url),
+  new URL('../../../../cluster/features/shared/runbook/zookeeper-routine.md', import.meta.url),
   'utf8',
 );
 const pageBlocks = (page.match(/(?<=```text\n)[^`]+/g) ?? []).flatMap((block) => block.trim().split('\n'));

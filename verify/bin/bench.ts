@@ -12,16 +12,16 @@ import { printLine } from '#cli/shared/outcome.ts';
 import { stopSignals } from '#cli/shared/stop-signals.ts';
 import { table } from '#cli/shared/table.ts';
 import { findApache } from '#client/testing/apache.ts';
-import type { Benchmark } from '#verify/bench/benchmark.ts';
-import { pacedBenchmarks } from '#verify/bench/benchmarks/load.ts';
+import type { Benchmark } from '../bench/benchmark.ts';
+import { pacedBenchmarks } from '../bench/benchmarks/load.ts';
 import {
   benchmarkNames,
   cClientBenchmarks,
   defaultBenchmarks,
   paxosBenchmarks,
   selectBenchmarks,
-} from '#verify/bench/catalogue.ts';
-import type { Engine } from '#verify/bench/engine.ts';
+} from '../bench/catalogue.ts';
+import type { Engine } from '../bench/engine.ts';
 import {
   formatCells,
   headings,
@@ -29,18 +29,14 @@ import {
   paxosHeadings,
   profileLine,
   validityNotes,
-} from '#verify/bench/format.ts';
-import { startCGenerator } from '#verify/bench/generators/c-generator.ts';
-import {
-  type LoadGenerator,
-  measureGeneratorLimit,
-  startGenerator,
-} from '#verify/bench/generators/generator.ts';
-import { musterEngine } from '#verify/bench/muster-engine.ts';
-import { writeReport } from '#verify/bench/report.ts';
-import { resultRows } from '#verify/bench/results.ts';
-import { type BenchmarkResults, BenchmarkRunner } from '#verify/bench/runner.ts';
-import { zookeeperEngine } from '#verify/bench/zookeeper-engine.ts';
+} from '../bench/format.ts';
+import { startCGenerator } from '../bench/generators/c-generator.ts';
+import { type LoadGenerator, measureGeneratorLimit, startGenerator } from '../bench/generators/generator.ts';
+import { musterEngine } from '../bench/muster-engine.ts';
+import { writeReport } from '../bench/report.ts';
+import { resultRows } from '../bench/results.ts';
+import { type BenchmarkResults, BenchmarkRunner } from '../bench/runner.ts';
+import { zookeeperEngine } from '../bench/zookeeper-engine.ts';
 
 interface Arguments {
   readonly engine: EmbeddedEngineName;
@@ -172,9 +168,7 @@ function cGeneratorFor(measures: readonly Benchmark[]): LoadGenerator {
   if (measures.some(({ name }) => !cClientLoads.includes(name)))
     command.error(`With --client c, choose from --only ${cClientLoads.join(',')}.`);
   // This program runs from dist/node.
-  const generator = startCGenerator(
-    join(import.meta.dirname, '../../cluster/verify/bench/generators/c_load.c'),
-  );
+  const generator = startCGenerator(join(import.meta.dirname, '../../verify/bench/generators/c_load.c'));
   return generator.ok ? generator.value : command.error(generator.error);
 }
 

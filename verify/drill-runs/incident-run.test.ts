@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { expectedResults, findDifferences } from './incident-run.ts';
 
 it('has an expected result for exactly the drills that run on ZooKeeper', () => {
-  const folder = new URL('../../drills/catalogue/', import.meta.url);
+  const folder = new URL('../../cluster/drills/catalogue/', import.meta.url);
   const ids = readdirSync(folder)
     .filter((file) => /^engines:.*zookeeper/m.test(readFileSync(new URL(file, folder), 'utf8')))
     .map((file) => file.replace('.yaml', ''));

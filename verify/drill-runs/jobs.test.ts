@@ -7,7 +7,7 @@ import { createDrillJobs } from './jobs.ts';
 
 function readForZooKeeper(id: string): Drill {
   const read = readDrill(
-    readFileSync(new URL(`../../drills/catalogue/${id}.yaml`, import.meta.url), 'utf8'),
+    readFileSync(new URL(`../../cluster/drills/catalogue/${id}.yaml`, import.meta.url), 'utf8'),
     id,
   );
   if (!read.ok) throw new Error(`${id} is invalid.`);

@@ -35,7 +35,7 @@ it('describes every reference solution in words, although its script has not run
   timeout: 120_000,
 }, () => {
   const catalogue = new Catalogue({
-    builtIn: join(import.meta.dirname, '../../drills/catalogue'),
+    builtIn: join(import.meta.dirname, '../../cluster/drills/catalogue'),
     own: join(import.meta.dirname, 'missing'),
   });
   const drills = catalogue

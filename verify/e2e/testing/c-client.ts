@@ -19,7 +19,7 @@ export function findCClient(): Result<null, string> {
 export async function compileCClient(
   folder: string,
 ): Promise<{ readonly command: string; readonly args: readonly string[] }> {
-  const source = join(repositoryRoot, 'cluster/verify/e2e/interop/c_client.c');
+  const source = join(repositoryRoot, 'verify/e2e/interop/c_client.c');
   const command = join(folder, 'c_client');
   const strict = ['-std=gnu11', '-Wall', '-Wextra', '-Werror'];
   const args = [...strict, '-DTHREADED', '-o', command, source, '-lzookeeper_mt', '-lpthread'];

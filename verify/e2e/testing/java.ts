@@ -34,7 +34,7 @@ export async function compileJava(
   const found = findJava();
   if (!found.ok) throw new Error(found.error);
   mkdirSync(folder, { recursive: true });
-  const sourceRoot = join(repositoryRoot, 'cluster/verify/e2e/interop');
+  const sourceRoot = join(repositoryRoot, 'verify/e2e/interop');
   const [subfolder, main = name] = name.split('/');
   const sources =
     main === name

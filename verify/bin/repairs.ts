@@ -8,8 +8,8 @@ import { fileURLToPath } from 'node:url';
 import { Command, Option } from 'commander';
 import { type EngineName, engineNames } from '#api/engine/engines.ts';
 import { integerParser } from '#cli/shared/option-values.ts';
-import { runRepair } from '#verify/repair-runs/run.ts';
-import { generateScenario } from '#verify/repair-runs/scenario.ts';
+import { runRepair } from '../repair-runs/run.ts';
+import { generateScenario } from '../repair-runs/scenario.ts';
 
 const options = new Command('repairs')
   .description(

@@ -1,7 +1,7 @@
 /** The benchmark's load generator process. Runs one `LoadPlan` at a time, or a minimal server. */
-import type { LoadPlan, LoadResponse } from '#verify/bench/generators/load-plan.ts';
-import { type MinimalServerOptions, startMinimalServer } from '#verify/bench/generators/minimal-server.ts';
-import { runLoad } from '#verify/bench/generators/run-load.ts';
+import type { LoadPlan, LoadResponse } from '../bench/generators/load-plan.ts';
+import { type MinimalServerOptions, startMinimalServer } from '../bench/generators/minimal-server.ts';
+import { runLoad } from '../bench/generators/run-load.ts';
 
 if (process.send === undefined) {
   process.stderr.write('The benchmark starts the load generator. Run `npm run bench`.\n');

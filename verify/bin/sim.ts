@@ -10,13 +10,13 @@ import { isMainThread, parentPort } from 'node:worker_threads';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import type { EmbeddedEngineName } from '#api/engine/engines.ts';
 import { embeddedEngineNames } from '#api/engine/engines.ts';
-import { runAll, terminationInvariant, type WorkerTask } from '#verify/seed-sweep/pool.ts';
-import { describeFailure, describeReport, Summary } from '#verify/seed-sweep/summary.ts';
 import type { FaultKind } from '#verify/simulator/fault-kinds.ts';
 import type { RunFailure, RunOutcome } from '#verify/simulator/outcome.ts';
 import { fullRunRequest, type RunRequest } from '#verify/simulator/request.ts';
 import { parseFaultKinds, shrink } from '#verify/simulator/shrink.ts';
 import { tryRun } from '#verify/simulator/simulation.ts';
+import { runAll, terminationInvariant, type WorkerTask } from '../seed-sweep/pool.ts';
+import { describeFailure, describeReport, Summary } from '../seed-sweep/summary.ts';
 
 interface Arguments {
   readonly engine: EmbeddedEngineName;

@@ -22,6 +22,6 @@ export function kazooCommand(
   // -B disables .pyc files and -u disables output buffering.
   return {
     command: python,
-    args: ['-B', '-u', join(repositoryRoot, 'cluster/verify/e2e/interop', `${name}.py`), ...args],
+    args: ['-B', '-u', join(repositoryRoot, 'verify/e2e/interop', `${name}.py`), ...args],
   };
 }

@@ -21,12 +21,12 @@ import { isValidShell } from './portability.ts';
 
 type Scripts = readonly (readonly [name: string, text: string])[];
 
-const repositoryRoot = fileURLToPath(new URL('../../../../..', import.meta.url));
+const repositoryRoot = fileURLToPath(new URL('../../../..', import.meta.url));
 export const canaryScript = readFileSync(join(repositoryRoot, 'build/canary/macos.sh'), 'utf8');
 
 export function productScripts(): Scripts {
   return [
-    ...['cluster', 'electron', 'renderer', 'build/installer'].flatMap(scriptsInSource),
+    ...['cluster', 'verify', 'electron', 'renderer', 'build/installer'].flatMap(scriptsInSource),
     [routineScript.fileName, routineScript.text],
     ['muster collect', collectScript({ withData: true })],
     [

@@ -14,9 +14,9 @@ import { embeddedEngineNames } from '#api/engine/engines.ts';
 import { clientProfile, type WorkloadProfile } from '#api/workload/workload.ts';
 import type { Supervisor } from '#app/supervisor.ts';
 import { stopSignals } from '#cli/shared/stop-signals.ts';
-import { type FaultKind, faultKinds } from '#verify/chaos/faults.ts';
-import { type ChaosReport, runChaos } from '#verify/chaos/run.ts';
-import { reportTable } from '#verify/chaos/table.ts';
+import { type FaultKind, faultKinds } from '../chaos/faults.ts';
+import { type ChaosReport, runChaos } from '../chaos/run.ts';
+import { reportTable } from '../chaos/table.ts';
 
 interface Arguments {
   readonly engine: EmbeddedEngineName;
