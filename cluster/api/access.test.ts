@@ -17,7 +17,7 @@ it('allows a read-only client only these commands', () => {
     connection.try connection.tryHosts copies.close copies.save copies.select
     drill.campaigns drill.check drill.document drill.files drill.history drill.list drill.read
     drill.report drill.show drill.source ensemble.read
-    explanation.check explanation.list explanation.read explanation.show
+    account.check account.list account.read account.show
     fault.list fault.plan faultSchedule.read
     identity.add identity.forget identity.read incident.answerRehearsal incident.checkKey incident.collect
     incident.compare incident.decide incident.diagnosis incident.endRehearsal incident.fill incident.list
@@ -25,13 +25,13 @@ it('allows a read-only client only these commands', () => {
     incident.sample incident.tick
     instance.list jars.read lanes.read log.acknowledgement log.find log.read log.search
     moment.get moment.list processLog.read recording.read recording.show recovery.compare recovery.next recovery.plan
-    recovery.planRefounding recovery.planServers recovery.read recovery.survey rehearsal.check rehearsal.login
+    recovery.planRebuild recovery.planServers recovery.read recovery.inspect rehearsal.check rehearsal.login
     rehearsal.read remote.dismissLoss remote.read remoteBackup.cancel remoteBackup.list remoteBackup.take
     serverFile.list serverFile.read serverFile.shell session.byMember session.ended session.list session.show
     timeline.read tree.applications tree.children tree.fileValue tree.giveUp tree.limitRate tree.natures
     tree.openFile tree.pack tree.plan tree.planCopy tree.progress tree.read tree.readFile tree.search
-    tree.survey tree.table tree.writeFile undo.forget undo.list undo.plan undo.value
+    tree.scan tree.table tree.writeFile undo.forget undo.list undo.plan undo.value
     watch.list words.read work.list workload.read znode.acl
-    znode.acls znode.children znode.get znode.history znode.past znode.stat znode.sync`;
+    znode.acls znode.children znode.get znode.history znode.getAt znode.stat znode.sync`;
   expect(names.filter((name) => !isWriteCommand(name)).sort()).toEqual(readCommands.trim().split(/\s+/));
 });

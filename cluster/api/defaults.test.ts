@@ -65,8 +65,8 @@ describe('faults', () => {
   });
 
   it('parses repairs, directory actions and heal reports', () => {
-    const repair: ComponentRepair = componentRepair.parse({ what: 'links' });
-    const action: DirectoryAction = directoryAction.parse({ member: 1, act: 'archive' });
+    const repair: ComponentRepair = componentRepair.parse({ component: 'links' });
+    const action: DirectoryAction = directoryAction.parse({ member: 1, operation: 'archive' });
     const report: HealReport = healReport.parse({ healed: ['f1'], stuck: [], probes: [] });
     expect([repair.member, action.from, report.healed]).toEqual([null, null, ['f1']]);
   });

@@ -3,7 +3,6 @@
  * `authenticate` first, and nothing else before `welcome`.
  */
 import { z } from 'zod';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { apiError } from './errors.ts';
@@ -60,7 +59,7 @@ export const serverMessage = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('gap'), subscription: requestId, revision: z.number() }),
   /** The view is temporarily unavailable, for example without quorum. The subscription resumes later. */
   z.object({
-    kind: z.literal(released.serverMessage.viewError),
+    kind: z.literal('viewError'),
     subscription: requestId,
     revision: z.number(),
     error: apiError,

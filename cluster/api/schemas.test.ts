@@ -85,7 +85,7 @@ describe('the command table', () => {
 
 describe('messages', () => {
   it('round-trip through JSON', () => {
-    const message = { kind: 'subscribe', id: 1, view: { kind: 'timeline', after: 0 } } as const;
+    const message = { kind: 'subscribe', id: 1, view: { kind: 'events', after: 0 } } as const;
     expect(parseClientMessage(JSON.stringify(message))).toEqual({ ok: true, value: message });
     const response = { kind: 'result', id: 1, output: { anything: [null] } } as const;
     expect(parseServerMessage(JSON.stringify(response))).toEqual({ ok: true, value: response });

@@ -21,7 +21,7 @@ export const logTailEntriesMax = 200;
 export const view = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('ensemble') }),
   /** Resumes after this sequence number; 0 starts with the oldest retained event. */
-  z.object({ kind: z.literal('timeline'), after: z.number().int().nonnegative() }),
+  z.object({ kind: z.literal('events'), after: z.number().int().nonnegative() }),
   /** Tails the logs of these members. */
   z.object({
     kind: z.literal('log'),
@@ -49,7 +49,7 @@ export type View = z.infer<typeof view>;
 export const viewSnapshot = z.discriminatedUnion('view', [
   z.object({ view: z.literal('ensemble'), ensemble: ensembleView }),
   z.object({
-    view: z.literal('timeline'),
+    view: z.literal('events'),
     events: z.array(ensembleEvent),
     /** The number of requested events that are no longer retained. */
     missed: z.number(),
@@ -71,7 +71,7 @@ export type ViewSnapshot = z.infer<typeof viewSnapshot>;
 export const viewDelta = z.discriminatedUnion('view', [
   /** The complete value. It is only a few kilobytes for seven members, so a diff is not worthwhile. */
   z.object({ view: z.literal('ensemble'), ensemble: ensembleView }),
-  z.object({ view: z.literal('timeline'), events: z.array(ensembleEvent) }),
+  z.object({ view: z.literal('events'), events: z.array(ensembleEvent) }),
   /**
    * The entries replace the client's entries from their first index on, because an uncommitted tail can be
    * overwritten. An empty page updates only the indexes. A gap means that entries were skipped.

@@ -48,7 +48,7 @@ export function openFeed(
         view: 'ensemble',
         ensemble: services.supervisor.view(),
       }));
-    case 'timeline':
+    case 'events':
       return openEventFeed(view.after, { supervisor: services.supervisor, sink });
     case 'log':
       return openLogFeed(view.members, { supervisor: services.supervisor, sink, count: view.count });

@@ -45,7 +45,7 @@ const subscribe = (id: number, view: View): void => client.send({ kind: 'subscri
 function sequencesIn(messages: readonly ServerMessage[]): readonly number[] {
   return messages
     .flatMap((message) =>
-      (message.kind === 'delta' || message.kind === 'snapshot') && message.content.view === 'timeline'
+      (message.kind === 'delta' || message.kind === 'snapshot') && message.content.view === 'events'
         ? message.content.events
         : [],
     )
@@ -70,7 +70,7 @@ describe('the ensemble view', () => {
 
   it('stops on unsubscribe and on disconnect', async () => {
     subscribe(1, { kind: 'ensemble' });
-    subscribe(2, { kind: 'timeline', after: 0 });
+    subscribe(2, { kind: 'events', after: 0 });
     await client.next('snapshot');
     await client.next('snapshot');
     expect(supervisor.listeners).toBe(2);
@@ -90,7 +90,7 @@ describe('the ensemble view', () => {
 describe('the timeline view', () => {
   it('resumes after the last event that a client saw', async () => {
     supervisor.emitEvents(5);
-    subscribe(1, { kind: 'timeline', after: 3 });
+    subscribe(1, { kind: 'events', after: 3 });
     const { content } = await client.next('snapshot');
     expect(content).toMatchObject({ missed: 0, events: [{ sequence: 4 }, { sequence: 5 }] });
     supervisor.emitEvents(2);
@@ -100,7 +100,7 @@ describe('the timeline view', () => {
   it('counts the events that are no longer kept', async () => {
     supervisor.eventsMax = 3;
     supervisor.emitEvents(10);
-    subscribe(1, { kind: 'timeline', after: 2 });
+    subscribe(1, { kind: 'events', after: 2 });
     expect((await client.next('snapshot')).content).toMatchObject({
       missed: 5,
       events: [{ sequence: 8 }, {}, {}],
@@ -109,7 +109,7 @@ describe('the timeline view', () => {
 
   it('starts over if the sequence number is from another run', async () => {
     supervisor.emitEvents(2);
-    subscribe(1, { kind: 'timeline', after: 900 });
+    subscribe(1, { kind: 'events', after: 900 });
     expect((await client.next('snapshot')).content).toMatchObject({
       missed: 0,
       events: [{ sequence: 1 }, {}],
@@ -117,7 +117,7 @@ describe('the timeline view', () => {
   });
 
   it('reports a gap to a slow client and sends the missed events when it catches up', async () => {
-    subscribe(1, { kind: 'timeline', after: 0 });
+    subscribe(1, { kind: 'events', after: 0 });
     await client.next('snapshot');
     client.socket.pause();
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
@@ -176,7 +176,7 @@ describe('the znode view', () => {
       znode: { kind: 'present', value: { path: '/a' } },
     });
     znodes.breakWatches('/a');
-    expect((await client.next('trouble')).error.code).toBe('noQuorum');
+    expect((await client.next('viewError')).error.code).toBe('noQuorum');
     client.send({ kind: 'unsubscribe', id: 1 });
     await expect.poll(() => znodes.watchers('/a')).toBe(0);
   });

@@ -215,7 +215,7 @@ describe('commands', () => {
     expect(await run('change.plan', { change: replace })).toMatchObject({
       output: { kind: 'replace', steps: [] },
     });
-    expect(await run('change.begin', { change: replace })).toMatchObject({ output: { state: 'running' } });
+    expect(await run('change.start', { change: replace })).toMatchObject({ output: { state: 'running' } });
     expect(await run('action.plan', { action: { kind: 'transfer', to: null } })).toMatchObject({
       output: { kind: 'transfer', refusals: [] },
     });
@@ -225,7 +225,7 @@ describe('commands', () => {
     client.send({
       kind: 'command',
       id: 4,
-      name: 'change.begin',
+      name: 'change.start',
       input: { change: { kind: 'wipe', member: 1 } },
     });
     expect((await client.next('failure')).error.code).toBe('invalidInput');

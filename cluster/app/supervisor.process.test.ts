@@ -100,7 +100,7 @@ describe('a running ensemble', () => {
       eventsOf(supervisor, 'healthChanged').find(({ facts }) => facts['before'] === 'healthy'),
     );
     expect(event).toMatchObject({ level: 'warn', facts: { level: 'degraded', working: 2, total: 3 } });
-    expect(supervisor.view().health.reasons).toMatchObject([{ kind: 'memberSilent', member: 3 }]);
+    expect(supervisor.view().health.reasons).toMatchObject([{ kind: 'memberUnresponsive', member: 3 }]);
     process.kill(pid, 'SIGCONT');
   });
 

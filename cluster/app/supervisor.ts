@@ -10,7 +10,6 @@ import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { LogPage } from '#api/history/log.ts';
 import type { ProcessLogPage, ProcessLogQuery } from '#api/history/process-logs.ts';
 import type { PermittedRollback } from '#api/workload/workload.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { Stop } from '#base/scope.ts';
 import type { MemberOperation } from '#control/console-server/ports.ts';
@@ -323,9 +322,8 @@ export class Supervisor {
       void this.backgroundTasks.run(afterElection);
       return ok(null);
     }
-    for (const { id, standing } of record.members) {
-      if (standing !== released.memberState.creating && standing !== 'lost')
-        void this.#memberProcesses.get(id)?.start();
+    for (const { id, membership } of record.members) {
+      if (membership !== 'creating' && membership !== 'lost') void this.#memberProcesses.get(id)?.start();
     }
     return ok(null);
   }

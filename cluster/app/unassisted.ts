@@ -2,7 +2,6 @@
 
 import { unassistedEnsemble, unassistedEvent, unassistedScan } from '#api/drills/unassisted.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok } from '#base/result.ts';
 import type { Scope } from '#base/scope.ts';
 import type { AllHandlers } from '#control/console-server/handlers.ts';
@@ -44,7 +43,7 @@ export function unassistedSupervisor(supervisor: ConsoleSupervisor, scope: Scope
   };
 }
 
-/** Applies to clients only, because a drill's scripts may use `$survey.recommended`. */
+/** Applies to clients only, because a drill's scripts may use `$scan.recommended`. */
 export function unassistedHandlers(handlers: AllHandlers): AllHandlers {
   const refuse = async () => fail(drillsErrors.unavailableUnassisted());
   return {
@@ -56,13 +55,13 @@ export function unassistedHandlers(handlers: AllHandlers): AllHandlers {
     'recovery.next': async () => ok(null),
     'drill.show': (input) =>
       input.spoilers ? refuse() : handlers['drill.show']({ ...input, unassisted: true }),
-    [released.command.recoveryInspect]: async (input) => {
-      const scan = await handlers[released.command.recoveryInspect](input);
+    'recovery.inspect': async (input) => {
+      const scan = await handlers['recovery.inspect'](input);
       return scan.ok ? ok(unassistedScan(scan.value)) : scan;
     },
     'recovery.plan': async (input) => {
       const preview = await handlers['recovery.plan'](input);
-      return preview.ok ? ok({ ...preview.value, survey: unassistedScan(preview.value.survey) }) : preview;
+      return preview.ok ? ok({ ...preview.value, scan: unassistedScan(preview.value.scan) }) : preview;
     },
   };
 }

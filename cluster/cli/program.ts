@@ -1,7 +1,6 @@
 /** Assembles the `muster` command tree. */
 
 import { Command } from 'commander';
-import { released } from '#base/released-names.ts';
 import { musterVersion } from '#base/version.ts';
 import type { RunLine } from './drills/run-line.ts';
 import { addOverview, helpLayout, wrapHelp } from './help.ts';
@@ -88,7 +87,7 @@ export const commandModules: readonly CommandModule[] = [
   },
   { names: ['recover'], load: async () => (await import('./recovery/recover.ts')).addRecoverCommand },
   {
-    names: ['rebuild', released.rebuild.method],
+    names: ['rebuild'],
     load: async () => (await import('./recovery/rebuild.ts')).addRebuildCommand,
   },
   { names: ['reset'], load: async () => (await import('./recovery/reset.ts')).addResetCommand },

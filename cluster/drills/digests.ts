@@ -32,14 +32,14 @@ export function compareDigests(
 }
 
 function voterIdentities({ members }: EnsembleView): string {
-  const voters = members.filter(({ standing }) => standing === 'voter');
+  const voters = members.filter(({ membership }) => membership === 'voter');
   return voters.map(({ id, report }) => `${id}/${report?.incarnation ?? ''}`).join();
 }
 
 /** The highest index at which two digests differ, or else the highest that all reporting voters share. */
 function compareAtCommonIndex({ members }: EnsembleView): Pick<DigestComparison, 'result' | 'index'> | null {
-  const digestsByVoter = members.flatMap(({ standing, report }) => {
-    if (standing !== 'voter' || report === null) return [];
+  const digestsByVoter = members.flatMap(({ membership, report }) => {
+    if (membership !== 'voter' || report === null) return [];
     const { applied, digest, checkpoint } = report;
     return [
       new Map([

@@ -1,7 +1,6 @@
 /**
  * The schema of built-in and custom drill files. The terms probe, tolerance, method and rollbacks follow
  * Chaos Toolkit. Targets, arguments and texts may contain `$name` variables (see `variables.ts`).
- * Files may also use the standard names in `api/aliases.ts`, which are resolved before this schema applies.
  */
 import { z } from 'zod';
 import { localText, symptom, unsafeKind } from '#api/drills/drills.ts';
@@ -11,7 +10,6 @@ import { autopilotPolicy } from '#api/ensemble/autopilot.ts';
 import { settingsUpdate } from '#api/ensemble/settings.ts';
 import { componentRepair, safeguards } from '#api/faults/faults.ts';
 import { workloadRequest } from '#api/workload/workload.ts';
-import { released } from '#base/released-names.ts';
 import { bilingual } from '#i18n/chinese.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
 import {
@@ -168,8 +166,8 @@ const commonFields = z.strictObject({
     .describe('What the drill teaches. It may name the cause, so it is shown only after a run.'),
   level: z.number().int().min(1).max(5).default(1).describe('Difficulty, from 1 to 5.'),
   mode: z
-    .enum([released.drillMode.automatic, released.drillMode.manual])
-    .default(released.drillMode.automatic)
+    .enum(['automatic', 'manual'])
+    .default('automatic')
     .describe('`automatic`: the ensemble recovers automatically; `manual`: the operator must recover it.'),
   sources: z
     .array(localText)
@@ -295,7 +293,7 @@ const commonFields = z.strictObject({
     .optional()
     .describe('The memory that `handover` gives each ZooKeeper server. A larger heap is lasting harm.'),
   refusedRepairs: z
-    .array(componentRepair.shape.what)
+    .array(componentRepair.shape.component)
     .default([])
     .describe('Components that `component.repair` refuses, because `handover` rules that repair out.'),
 
@@ -344,7 +342,7 @@ const commonFields = z.strictObject({
     .strictObject({
       policies: z.array(autopilotPolicy).min(1).describe('The policies to enable.'),
       outcome: z
-        .enum([released.autopilotOutcome.resolves, released.autopilotOutcome.escalates])
+        .enum(['resolves', 'escalates'])
         .describe('Whether the autopilot resolves the incident or escalates to the operator.'),
       steps: z
         .array(scriptStep)

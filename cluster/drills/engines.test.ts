@@ -8,7 +8,7 @@ const both = {
   ...minimalDrillFile,
   engines: ['raft', 'zookeeper'],
   hints: ['Common.'],
-  autopilot: { policies: ['restartCrashed'], outcome: 'solves' },
+  autopilot: { policies: ['restartCrashed'], outcome: 'resolves' },
 };
 
 function problemsOf(file: object): readonly string[] {

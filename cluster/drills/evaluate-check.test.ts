@@ -23,7 +23,7 @@ function lagging(member: number): EnsembleView['health'] {
 describe('evaluating a check', () => {
   it('compares with a value, a range, a choice, and the items of a list', () => {
     expect(evaluate({ probe: 'health', tolerance: 'healthy' })).toEqual({ holds: true, found: 'healthy' });
-    expect(evaluate({ probe: 'working', tolerance: { min: 4 } })).toEqual({ holds: false, found: '3' });
+    expect(evaluate({ probe: 'healthyVoters', tolerance: { min: 4 } })).toEqual({ holds: false, found: '3' });
     expect(evaluate({ probe: 'leader', tolerance: { noneOf: [null, '$leader'] } })).toEqual({
       holds: false,
       found: '1',
@@ -67,11 +67,13 @@ describe('probes', () => {
     expect(evaluate({ probe: 'process', with: { member: 2 }, tolerance: 'up' }, observation).holds).toBe(
       true,
     );
-    expect(evaluate({ probe: 'works', with: { member: 2 }, tolerance: false }, observation).holds).toBe(true);
-    expect(evaluate({ probe: 'applies', with: { member: 2 }, tolerance: true }, observation).found).toBe(
+    expect(
+      evaluate({ probe: 'memberHealthy', with: { member: 2 }, tolerance: false }, observation).holds,
+    ).toBe(true);
+    expect(evaluate({ probe: 'applying', with: { member: 2 }, tolerance: true }, observation).found).toBe(
       'false',
     );
-    expect(evaluate({ probe: 'applies', with: { member: 3 }, tolerance: true }, observation).found).toBe(
+    expect(evaluate({ probe: 'applying', with: { member: 3 }, tolerance: true }, observation).found).toBe(
       'true',
     );
     expect(evaluate({ probe: 'lag', with: { member: 2 }, tolerance: 0 }, observation).found).toBe(

@@ -1,11 +1,10 @@
 /** Evaluates one check of a drill against one observation. */
 
-import { type Aliases, aliasesOfValues, standardName, valueAliases } from '#api/aliases.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
 import type { Check, Tolerance } from './drill-steps.ts';
 import type { Observation } from './observation.ts';
-import { type ProbeValue, valueAliasesOf } from './probes/probe.ts';
+import type { ProbeValue } from './probes/probe.ts';
 import { probes } from './probes/registry.ts';
 import { resolveVariables, type Variables } from './variables.ts';
 
@@ -21,17 +20,15 @@ export function evaluateCheck(check: Check, observation: Observation, variables:
   const result = probe.read(observation, resolveVariables(check.with, variables, observation));
   if (!result.ok) return { holds: false, found: result.error };
   const tolerance = resolveVariables(check.tolerance, variables, observation) as Tolerance;
-  const found = formatValue(result.value, probe.unit, valueAliasesOf(check.probe));
+  const found = formatValue(result.value, probe.unit);
   return { holds: meetsTolerance(result.value, tolerance), found };
 }
 
 /** Uses drill-file terms, which need no translation: `healthyVoters ≥ 3`, `process (2) = up`. */
 export function formatCheck({ probe, with: args, tolerance }: Check): string {
-  const argumentList = Object.entries(args)
-    .map(([name, value]) => standardName(aliasesOfValues([probe], name), String(value)))
-    .join(', ');
-  const expected = formatTolerance(tolerance, valueAliasesOf(probe));
-  return `${standardName(valueAliases.probe, probe)}${argumentList === '' ? '' : ` (${argumentList})`} ${expected}`;
+  const argumentList = Object.values(args).map(String).join(', ');
+  const expected = formatTolerance(tolerance);
+  return `${probe}${argumentList === '' ? '' : ` (${argumentList})`} ${expected}`;
 }
 
 function meetsTolerance(value: ProbeValue, tolerance: Tolerance): boolean {
@@ -53,19 +50,18 @@ function includesItem(value: ProbeValue, item: unknown): boolean {
   return isList(value) && value.some((element) => element === item);
 }
 
-function formatValue(value: ProbeValue, unit: string | null, aliases: Aliases): string {
+function formatValue(value: ProbeValue, unit: string | null): string {
   if (typeof value === 'number') return `${Math.round(value * 100) / 100}${unit === null ? '' : ` ${unit}`}`;
-  if (!isList(value)) return standardName(aliases, String(value));
-  return value.length === 0 ? '[]' : value.map((item) => standardName(aliases, String(item))).join(', ');
+  if (!isList(value)) return String(value);
+  return value.length === 0 ? '[]' : value.join(', ');
 }
 
-function formatTolerance(tolerance: Tolerance, aliases: Aliases): string {
-  const format = (value: unknown) => standardName(aliases, String(value));
-  if (typeof tolerance !== 'object' || tolerance === null) return `= ${format(tolerance)}`;
-  if ('oneOf' in tolerance) return `= ${tolerance.oneOf.map(format).join(' | ')}`;
-  if ('noneOf' in tolerance) return `≠ ${tolerance.noneOf.map(format).join(', ')}`;
-  if ('includes' in tolerance) return `includes ${format(tolerance.includes)}`;
-  if ('excludes' in tolerance) return `excludes ${format(tolerance.excludes)}`;
+function formatTolerance(tolerance: Tolerance): string {
+  if (typeof tolerance !== 'object' || tolerance === null) return `= ${tolerance}`;
+  if ('oneOf' in tolerance) return `= ${tolerance.oneOf.map(String).join(' | ')}`;
+  if ('noneOf' in tolerance) return `≠ ${tolerance.noneOf.map(String).join(', ')}`;
+  if ('includes' in tolerance) return `includes ${tolerance.includes}`;
+  if ('excludes' in tolerance) return `excludes ${tolerance.excludes}`;
   const { min, max } = tolerance;
   return [min === undefined ? '' : `≥ ${min}`, max === undefined ? '' : `≤ ${max}`].join(' ').trim();
 }

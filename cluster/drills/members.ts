@@ -4,14 +4,13 @@ import type { EnsembleView, MemberView } from '#api/ensemble/ensemble.ts';
 import { membersOf } from '#api/findings/findings.ts';
 import type { HealthReason } from '#api/findings/health.ts';
 import { majorityOf } from '#base/majority.ts';
-import { released } from '#base/released-names.ts';
 
 export function memberOf(ensemble: EnsembleView, id: number): MemberView | null {
   return ensemble.members.find((member) => member.id === id) ?? null;
 }
 
 export function votersOf(ensemble: EnsembleView): readonly MemberView[] {
-  return ensemble.members.filter(({ standing }) => standing === 'voter');
+  return ensemble.members.filter(({ membership }) => membership === 'voter');
 }
 
 export function quorumOf(ensemble: EnsembleView): number {
@@ -20,7 +19,7 @@ export function quorumOf(ensemble: EnsembleView): number {
 
 /** Findings that take a running member out of the quorum. */
 const unhealthyFindings: ReadonlySet<HealthReason['kind']> = new Set([
-  released.finding.memberUnresponsive,
+  'memberUnresponsive',
   'applyStalled',
   'memberFenced',
   'memberLost',

@@ -1,6 +1,5 @@
 /** Whether a drill can run on an operating system, and which of its steps can be typed there. */
 
-import { standardFaultKind } from '#api/aliases.ts';
 import { type LocalText, textIn } from '#api/drills/drills.ts';
 import type { FaultKind } from '#api/faults/faults.ts';
 import { isFaultSupported } from '#engine/fault-injection/catalogue.ts';
@@ -33,11 +32,11 @@ export function unavailableReason(drill: Drill, platform: string): DisplayText |
     return drillMessages.unsupportedPlatform({ system: 'Windows', fault: deleteLogsCommand.name });
   if (missing === undefined) return null;
   const system = platform === 'win32' ? 'Windows' : platform;
-  return drillMessages.unsupportedPlatform({ system, fault: standardFaultKind(missing) });
+  return drillMessages.unsupportedPlatform({ system, fault: missing });
 }
 
 function changesPermissions(step: Drill['method'][number]): boolean {
-  return 'fault' in step && step.fault.kind === 'misconfigure' && step.fault.what === 'dataPermissions';
+  return 'fault' in step && step.fault.kind === 'misconfigure' && step.fault.setting === 'dataPermissions';
 }
 
 const posixCommand =

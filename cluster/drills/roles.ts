@@ -20,13 +20,13 @@ export function assignRoles(
   drill: Drill,
   ensemble: {
     readonly leader: number | null;
-    readonly members: readonly Pick<MemberView, 'id' | 'standing'>[];
+    readonly members: readonly Pick<MemberView, 'id' | 'membership'>[];
   },
   { random, phase, assigned }: AssignOptions,
 ): Result<Roles, DisplayText> {
   const preparationNames = new Set(variablesIn(JSON.stringify(drill.preparation)));
   const roles = new Map(assigned);
-  const voters = ensemble.members.filter(({ standing }) => standing === 'voter').map(({ id }) => id);
+  const voters = ensemble.members.filter(({ membership }) => membership === 'voter').map(({ id }) => id);
   // Assign `any` last, or it could take the leader from a name that requires it.
   const pending = Object.entries(drill.roles)
     .filter(([name]) => !roles.has(name) && (phase === 'injection' || preparationNames.has(name)))

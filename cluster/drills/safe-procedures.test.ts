@@ -25,7 +25,7 @@ const drills = readdirSync(folder)
 function scriptViolations(script: readonly ScriptStep[], drill: Drill): string[] {
   const steps = script.filter((step) => 'command' in step);
   const emptied = drill.method.flatMap((step) =>
-    'fault' in step && step.fault.kind === 'deleteFiles' && step.fault.what === 'database'
+    'fault' in step && step.fault.kind === 'deleteFiles' && step.fault.files === 'database'
       ? step.target.split(',')
       : [],
   );

@@ -1,6 +1,5 @@
 /** Adds a second, independent fault to an incident, and its repair to the scripts that must pass. */
 import { fault } from '#api/faults/faults.ts';
-import { released } from '#base/released-names.ts';
 import type { SeededRandom } from '#base/seeded-random.ts';
 import { bilingual } from '#i18n/chinese.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
@@ -13,7 +12,7 @@ const partition = (member: string, isZooKeeper: boolean) => ({
   logLine: isZooKeeper ? 'Read timed out' : 'in contact with 1 of',
   fault: { kind: 'partition' },
   cause: 'partition' as const,
-  repair: [{ command: released.command.componentRepair, with: { what: 'links', member } }],
+  repair: [{ command: 'component.repair', with: { component: 'links', member } }],
   extraActions: 0,
 });
 
@@ -21,9 +20,9 @@ const fullDisk = (member: string) => ({
   name: drillMessages.secondFullDisk({ member }),
   evidence: drillMessages.secondFullDiskEvidence({ member }),
   logLine: 'ENOSPC',
-  fault: { kind: 'writeErrors', how: 'full' },
+  fault: { kind: 'writeErrors', mode: 'full' },
   cause: 'diskFull' as const,
-  repair: [{ command: released.command.componentRepair, with: { what: 'disk', member } }],
+  repair: [{ command: 'component.repair', with: { component: 'disk', member } }],
   // The fault shows only when the member exits, so an operator has to start it once more than the script does.
   extraActions: 1,
 });
@@ -32,8 +31,8 @@ const unlistedId = (member: string) => ({
   name: drillMessages.secondWrongId({ member }),
   evidence: drillMessages.secondWrongIdEvidence({ member }),
   logLine: 'not in the peer list',
-  fault: { kind: 'misconfigure', what: 'memberId', value: 9 },
-  cause: released.cause.misconfiguration,
+  fault: { kind: 'misconfigure', setting: 'memberId', value: 9 },
+  cause: 'misconfiguration' as const,
   repair: [
     { command: 'serverFile.write', with: { member, path: 'data/myid', text: `${member}\n` } },
     { command: 'member.restart', with: { member } },

@@ -15,7 +15,7 @@ const file = {
       target: '$leader',
     },
   ],
-  success: [{ probe: 'working', tolerance: '$size' }],
+  success: [{ probe: 'healthyVoters', tolerance: '$size' }],
   variation: { sizes: [3, 5], values: { delay: [700, 900] }, secondFaultOn: '$other' },
 };
 const read = (changes: object = {}) => readDrill(stringify({ ...file, ...changes }), 'test.yaml');
@@ -59,7 +59,7 @@ describe('the seed', () => {
         { fault: { delayMs: Number(/\d+/.exec(String(method[0]?.step.name))) } },
         { fault: { kind: expect.stringMatching(/^(partition|writeErrors)$/) }, target: '$other' },
       ]);
-      expect(script).toMatchObject([{ command: 'site.repair' }, { command: 'member.start' }]);
+      expect(script).toMatchObject([{ command: 'component.repair' }, { command: 'member.start' }]);
       expect(opening.distraction?.members).not.toContain(firstLeader);
     }
     expect(plansOf({ unassisted: true })).toEqual(plans);

@@ -86,7 +86,7 @@ import type { Template } from './template.ts';
 
 type ErrorTexts = Partial<Record<keyof typeof keySuffixes, Template>>;
 
-/** By the prefix of their keys. A released prefix stays when its catalogue gets another name. */
+/** By the prefix of their keys. */
 const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   access,
   advice,
@@ -117,7 +117,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   drill,
   drills,
   account,
-  explanation: accountCauses,
+  accountCauses,
   faults,
   fix,
   gameDay,
@@ -127,7 +127,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   inspect,
   java,
   jobs,
-  lanes: timeline,
+  timeline,
   opening,
   logNote,
   member,
@@ -167,7 +167,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   supervisor,
   terms,
   terminal,
-  timeline: events,
+  events,
   wal,
   workload,
   znodes,

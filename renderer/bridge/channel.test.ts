@@ -122,7 +122,7 @@ describe('subscriptions', () => {
     channel.subscribe(
       () => ({ kind: 'ensemble' }),
       (update) => {
-        if (update.kind !== 'trouble' && update.content.view === 'ensemble')
+        if (update.kind !== 'viewError' && update.content.view === 'ensemble')
           leaders.push(update.content.ensemble.leader);
       },
     );
@@ -162,9 +162,9 @@ describe('subscriptions', () => {
     const channel = open();
     const sequences: number[] = [];
     channel.subscribe(
-      () => ({ kind: 'timeline', after: sequences.at(-1) ?? 0 }),
+      () => ({ kind: 'events', after: sequences.at(-1) ?? 0 }),
       (update) => {
-        if (update.kind === 'trouble' || update.content.view !== 'timeline') return;
+        if (update.kind === 'viewError' || update.content.view !== 'events') return;
         sequences.push(...update.content.events.map(({ sequence }) => sequence));
       },
     );

@@ -12,7 +12,6 @@ import {
 import { closeCodes, protocolVersion } from '#api/protocol.ts';
 import type { View } from '#api/views.ts';
 import { unreachable } from '#base/assert.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { Stop } from '#base/scope.ts';
 import { restoreMessages } from '#i18n/envelope.ts';
@@ -189,9 +188,9 @@ export class Channel {
       case 'gap':
         this.#options.listener.updatesDropped();
         return this.#subscriptions.update(message, null);
-      case released.serverMessage.viewError:
+      case 'viewError':
         return this.#subscriptions.update(message, {
-          kind: released.serverMessage.viewError,
+          kind: 'viewError',
           failure: toFailure(message.error),
         });
       // These errors have no request id, so there is no caller to notify.

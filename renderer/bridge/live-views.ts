@@ -1,7 +1,6 @@
 /** Keeps server subscriptions in sync with what the current state needs. */
 import type { View } from '#api/views.ts';
 import { unreachable } from '#base/assert.ts';
-import { released } from '#base/released-names.ts';
 import type { Stop } from '#base/scope.ts';
 import { selectAbilities } from '#renderer/store/abilities.ts';
 import type { Action } from '#renderer/store/action.ts';
@@ -34,7 +33,7 @@ export function requiredViews(state: AppState): ReadonlyMap<string, View> {
             ['workload', { kind: 'workload' }],
           ],
   );
-  if (!selectShowsFiles(state)) required.set('timeline', { kind: 'timeline', after: state.eventList.last });
+  if (!selectShowsFiles(state)) required.set('events', { kind: 'events', after: state.eventList.last });
   if (route.screen === 'metrics') required.set('metrics', { kind: 'metrics' });
   if (route.screen === 'log') {
     const members = selectLogColumns(state).map(({ id }) => id);
@@ -92,12 +91,12 @@ export function syncSubscriptions(options: {
 }
 
 function updateActions(view: View, update: ViewUpdate, atMs: number): readonly Action[] {
-  if (update.kind === released.serverMessage.viewError) return failureActions(view, update);
+  if (update.kind === 'viewError') return failureActions(view, update);
   const { content } = update;
   switch (content.view) {
     case 'ensemble':
       return [{ kind: 'ensemble.updated', ensemble: content.ensemble, atMs }];
-    case 'timeline':
+    case 'events':
       return 'missed' in content
         ? [{ kind: 'timeline.replaced', events: content.events }]
         : [{ kind: 'timeline.continued', events: content.events }];
@@ -137,7 +136,7 @@ function updateActions(view: View, update: ViewUpdate, atMs: number): readonly A
 
 function failureActions(
   view: View,
-  { failure }: Extract<ViewUpdate, { kind: typeof released.serverMessage.viewError }>,
+  { failure }: Extract<ViewUpdate, { kind: 'viewError' }>,
 ): readonly Action[] {
   switch (view.kind) {
     case 'znode':
@@ -148,7 +147,7 @@ function failureActions(
       return [{ kind: 'watch.failed', failure }];
     // These views come from the console server's own state, and member reports carry their own timestamps.
     case 'ensemble':
-    case 'timeline':
+    case 'events':
     case 'log':
     case 'workload':
     case 'drill':

@@ -1,6 +1,5 @@
 /** Operations on members, links, ensemble settings and the running drill. */
 
-import { released } from '#base/released-names.ts';
 import type { Groups } from '#renderer/format/groups.ts';
 import type { MemberOperation } from '#renderer/store/operation.ts';
 import { selectMembers } from '#renderer/store/selectors.ts';
@@ -33,7 +32,7 @@ export function memberOperations(options: {
         return channel.command('action.run', { action: { kind: 'snapshot', member } });
       case 'replace':
         // Runs in the background. Progress appears in the events and in cluster health.
-        return channel.command(released.command.changeStart, { change: { kind: 'replace', member } });
+        return channel.command('change.start', { change: { kind: 'replace', member } });
       case 'campaign':
         return channel.command('action.run', { action: { kind: 'campaign', member } });
       default:

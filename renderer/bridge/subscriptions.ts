@@ -1,14 +1,13 @@
 /** Live view subscriptions. They restart after a reconnect or a missed message. */
 import type { ClientMessage } from '#api/messages.ts';
 import type { View, ViewDelta, ViewSnapshot } from '#api/views.ts';
-import { released } from '#base/released-names.ts';
 import type { Stop } from '#base/scope.ts';
 import type { Failure } from '#renderer/store/failure.ts';
 
 export type ViewUpdate =
   | { readonly kind: 'snapshot'; readonly content: ViewSnapshot }
   | { readonly kind: 'delta'; readonly content: ViewDelta }
-  | { readonly kind: typeof released.serverMessage.viewError; readonly failure: Failure };
+  | { readonly kind: 'viewError'; readonly failure: Failure };
 
 interface Subscription {
   readonly view: () => View;
@@ -70,7 +69,7 @@ export class Subscriptions {
 
   /** Ignores ids that do not belong to a subscription. */
   reportFailure(id: number, failure: Failure): void {
-    this.#findById(id)?.listener({ kind: released.serverMessage.viewError, failure });
+    this.#findById(id)?.listener({ kind: 'viewError', failure });
   }
 
   #findById(id: number): Subscription | null {

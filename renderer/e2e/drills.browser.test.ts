@@ -377,7 +377,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
       await goTo(page, `#/recovery?member=${id}`);
       await editor.press('Control+End');
       await editor.getByText('server.5').waitFor();
-      await diagnose([id], 'wrongConfiguration', 'server.5');
+      await diagnose([id], 'misconfiguration', 'server.5');
       for (const name of ['server.5', 'server.4']) {
         await editor.getByText(name).click({ clickCount: 3 });
         await page.keyboard.press('Backspace');

@@ -90,7 +90,7 @@ export function experimentObstacle(
 }
 
 export function experimentTargets(name: ExperimentName, view: EnsembleView): readonly number[] {
-  const voters = view.members.filter(({ standing }) => standing === 'voter').map(({ id }) => id);
+  const voters = view.members.filter(({ membership }) => membership === 'voter').map(({ id }) => id);
   return experiments[name].targets(
     voters.toSorted((a, b) => Number(a === view.leader) - Number(b === view.leader)),
   );

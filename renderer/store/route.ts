@@ -2,11 +2,10 @@
 
 import { engineName } from '#api/engine/engine-schemas.ts';
 import type { EngineName } from '#api/engine/engines.ts';
-import { released } from '#base/released-names.ts';
 import { emptyLogCriteria, type LogCriteria, logCriteriaParams, parseLogCriteria } from './log-criteria.ts';
 
 /** Least invasive first: restart members, change membership, force quorum recovery, rebuild from a backup. */
-export const recoveryMethods = ['assemble', 'members', 'force', released.rebuild.method] as const;
+export const recoveryMethods = ['bringBack', 'members', 'force', 'rebuild'] as const;
 export type RecoveryMethodName = (typeof recoveryMethods)[number];
 
 /** The subtree to restore to its state just before the decimal zxid `before`. */
@@ -59,8 +58,12 @@ export type Route =
   | { readonly screen: 'lab'; readonly lesson: string | null; readonly inCourse?: true }
   /** The list of incidents, or one of them. */
   | { readonly screen: 'diagnose'; readonly incident?: string; readonly tab?: IncidentTab }
-  /** A null `way` selects the recommended method. */
-  | { readonly screen: 'recovery'; readonly way: RecoveryMethodName | null; readonly member: number | null }
+  /** A null `method` selects the recommended method. */
+  | {
+      readonly screen: 'recovery';
+      readonly method: RecoveryMethodName | null;
+      readonly member: number | null;
+    }
   | {
       readonly screen: 'backups';
       readonly backup: string | null;
@@ -99,7 +102,7 @@ export const entryRoutes: { readonly [Name in Screen]: Extract<Route, { readonly
   faults: { screen: 'faults', part: 'inject' },
   lab: { screen: 'lab', lesson: null },
   diagnose: { screen: 'diagnose' },
-  recovery: { screen: 'recovery', way: null, member: null },
+  recovery: { screen: 'recovery', method: null, member: null },
   backups: { screen: 'backups', backup: null, restoring: null },
   settings: { screen: 'settings', section: null, find: null },
 };
@@ -142,7 +145,7 @@ export function parseRoute(hash: string): Route {
     case 'recovery':
       return {
         screen,
-        way: recoveryMethods.find((method) => method === rest[0]) ?? null,
+        method: recoveryMethods.find((method) => method === rest[0]) ?? null,
         member: parsePositive(search.get('member')),
       };
     case 'backups':
@@ -213,7 +216,7 @@ export function routeHash(route: Route): string {
     case 'lab':
       return `#/lab${pathSegment(route.lesson)}${route.inCourse ? '/course' : ''}`;
     case 'recovery':
-      return `#/recovery${pathSegment(route.way)}${query({ member: route.member })}`;
+      return `#/recovery${pathSegment(route.method)}${query({ member: route.member })}`;
     case 'faults':
       return route.part === 'inject' ? '#/faults' : `#/faults/${route.part}`;
     case 'backups':

@@ -3,7 +3,6 @@
  * necessary, or exit with a specific error, in which case it is replaced.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { released } from '#base/released-names.ts';
 import type { SeededRandom } from '#base/seeded-random.ts';
 import { type ChaosContext, type Injection, memberOf } from './context.ts';
 import { type FaultSpec, heal, inject } from './inject.ts';
@@ -21,13 +20,13 @@ export function damageInjector(
     const [id] = victims;
     if (id === undefined) return async () => undefined;
     context.budget.markDamaged(id);
-    const fault = { ...createFault(random), leave: 'down' };
+    const fault = { ...createFault(random), stateAfter: 'down' };
     const faultId = await inject(context, { fault, target: String(id) });
     const record = context.supervisor.faults.list().find((candidate) => candidate.id === faultId);
     for (const { what } of record?.done ?? []) context.log(`member ${id}: ${what}`);
     return async () => {
       // Writes with an ignored fsync are lost only at a power failure, which the kill simulates.
-      if (fault.kind === released.fault.ignoreFsync) {
+      if (fault.kind === 'ignoreFsync') {
         await context.supervisor.operate(id, 'kill');
         if (faultId !== null) await heal(context, faultId);
       }

@@ -2,7 +2,6 @@
 
 import type { ActionRequest } from '#api/ensemble/changes.ts';
 import { crashPoint } from '#api/faults/faults.ts';
-import { released } from '#base/released-names.ts';
 import type { SeededRandom } from '#base/seeded-random.ts';
 import type { ChaosContext, Injection } from './context.ts';
 import { damageInjector } from './damage.ts';
@@ -104,7 +103,7 @@ export const faults: Readonly<Record<FaultKind, Fault>> = {
     scope: 'links',
     durationMs: { min: 300, max: 4_000 },
     inject: injector((random) => ({
-      kind: released.fault.oneWayPartition,
+      kind: 'oneWayPartition',
       direction: random.pick(['to', 'from']),
     })),
   },
@@ -115,7 +114,7 @@ export const faults: Readonly<Record<FaultKind, Fault>> = {
     quorumLossChance: 0,
     scope: 'links',
     durationMs: { min: 300, max: 4_000 },
-    inject: injector(() => ({ kind: released.fault.partialPartition }), 'all'),
+    inject: injector(() => ({ kind: 'partialPartition' }), 'all'),
   },
   slowLinks: {
     weight: 5,
@@ -150,7 +149,7 @@ export const faults: Readonly<Record<FaultKind, Fault>> = {
     durationMs: { min: 300, max: 3_000 },
     inject: injector((random) => ({
       kind: 'breakConnections',
-      how: random.pick(['reset', 'halfOpen']),
+      mode: random.pick(['reset', 'halfOpen']),
       everyMs: random.between({ min: 50, max: 1_000 }),
     })),
   },
@@ -189,7 +188,7 @@ export const faults: Readonly<Record<FaultKind, Fault>> = {
     quorumLossChance: 0,
     scope: 'process',
     durationMs: { min: 100, max: 3_000 },
-    inject: injector(() => ({ kind: 'writeErrors', how: 'failing' })),
+    inject: injector(() => ({ kind: 'writeErrors', mode: 'failing' })),
   },
   diskSlow: {
     weight: 9,
@@ -217,7 +216,7 @@ export const faults: Readonly<Record<FaultKind, Fault>> = {
     quorumLossChance: 0,
     scope: 'disk',
     durationMs: { min: 0, max: 300 },
-    inject: damageInjector(() => ({ kind: released.fault.tornWrite })),
+    inject: damageInjector(() => ({ kind: 'tornWrite' })),
   },
   lostSync: {
     weight: 4,
@@ -225,7 +224,7 @@ export const faults: Readonly<Record<FaultKind, Fault>> = {
     quorumLossChance: 0,
     scope: 'disk',
     durationMs: { min: 500, max: 2_000 },
-    inject: damageInjector(() => ({ kind: released.fault.ignoreFsync, powerCutAfterMs: null })),
+    inject: damageInjector(() => ({ kind: 'ignoreFsync', powerCutAfterMs: null })),
   },
   replace: {
     weight: 3,

@@ -5,7 +5,6 @@ import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { type WorkloadProfile, type WorkloadRequest, workloadRequest } from '#api/workload/workload.ts';
 import { createSupervisor } from '#app/create-supervisor.ts';
 import type { Supervisor } from '#app/supervisor.ts';
-import { released } from '#base/released-names.ts';
 import { createSeededRandom } from '#base/seeded-random.ts';
 import { childProcessSpawn } from '#control/supervisor/child-process-spawn.ts';
 import { type Availability, AvailabilityTracker } from './availability.ts';
@@ -18,7 +17,7 @@ import { type InvariantResult, verify } from './verify.ts';
 const countedKinds = [
   'memberBecameLeader',
   'leadershipTransferred',
-  released.event.logTruncated,
+  'logTruncated',
   'repairStarted',
   'repaired',
   'snapshotTaken',

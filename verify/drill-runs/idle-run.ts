@@ -7,7 +7,6 @@ import { textIn } from '#api/drills/drills.ts';
 import { offeredCauses } from '#api/drills/incident-causes.ts';
 import { findingImpact, findingText, remedyFor } from '#api/findings/findings.ts';
 import { processLogPageEntriesMax } from '#api/history/process-logs.ts';
-import { released } from '#base/released-names.ts';
 import type { Drill } from '#drills/drill-file.ts';
 import type { StartedDrillRun } from '#drills/service/drill-service.ts';
 import { connectToDrill } from './manual-run.ts';
@@ -37,7 +36,7 @@ export async function checkIdleRun(
     : await findLeaks(drill, started);
   while (!run.isOver && run.nowMs - alertedAtMs < watchMs) await sleep(250);
   stopWatching();
-  const isAutomatic = drill.mode === 'active';
+  const isAutomatic = drill.mode === 'automatic';
   const hasRecovered = run.view().phase === 'holding';
   if (!isAutomatic) run.dispatch({ kind: 'gaveUp' });
   const { result, moments } = await started.report;
@@ -85,7 +84,7 @@ async function findLeaks(drill: Drill, { instance }: StartedDrillRun): Promise<r
   ];
   // The causes to choose from reveal nothing if they would be the same for another answer.
   const choices = [true, false].map((hasHdfs) =>
-    JSON.stringify(offeredCauses(ensemble.engine, { hasHdfs, answer: released.cause.corruptLog })),
+    JSON.stringify(offeredCauses(ensemble.engine, { hasHdfs, answer: 'corruptLog' })),
   );
   return Object.entries(responses).flatMap(([name, response]) => {
     if (!response.ok) return [`Could not read the ${name}: ${response.error.what}`];

@@ -11,8 +11,8 @@ it('has an expected result for exactly the drills that run on ZooKeeper', () => 
 });
 
 it.each([
-  ['Z01', 'damagedLog', 'repaired', 0],
-  ['Z01', 'damagedLog', 'blocked', 1],
+  ['Z01', 'corruptLog', 'repaired', 0],
+  ['Z01', 'corruptLog', 'blocked', 1],
   ['Z01', 'serverDown', 'repaired', 1],
   ['D11', null, 'repaired', 1],
   ['X01', null, 'repaired', 1],

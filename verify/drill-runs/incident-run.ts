@@ -11,7 +11,6 @@ import type { IncidentProgress, RunEnding } from '#api/outage/incidents.ts';
 import { localSources } from '#api/outage/local-sources.ts';
 import type { OutageCause } from '#api/outage/outage-causes.ts';
 import { isListId } from '#api/outage/repair-plan.ts';
-import { released } from '#base/released-names.ts';
 import type { Result } from '#base/result.ts';
 import type { ConsoleClient } from '#control/console-server/console-client.ts';
 import { consistencyOf } from '#drills/scoring/consistency.ts';
@@ -42,7 +41,7 @@ export const expectedResults: Readonly<Record<string, IncidentResult>> = {
   D05: { cause: 'serverDown', outcome: 'repaired' },
   D10: { cause: 'serverDown', outcome: 'repaired' },
   K01: { cause: 'serverDown', outcome: 'repaired' },
-  Z01: { cause: released.cause.corruptLog, outcome: 'repaired' },
+  Z01: { cause: 'corruptLog', outcome: 'repaired' },
   Z02: { cause: 'missingSnapshot', outcome: 'repaired' },
   Z03: { cause: 'inconsistentEpochs', outcome: 'repaired' },
   Z04: { cause: 'duplicateId', outcome: 'repaired' },
@@ -61,7 +60,7 @@ export const expectedResults: Readonly<Record<string, IncidentResult>> = {
   Z17: { cause: 'serverListsDiffer', outcome: 'blocked' },
   Z18: { cause: 'emptyTransactionLog', outcome: 'repaired' },
   Z19: { cause: 'inconsistentEpochs', outcome: 'repaired' },
-  Z20: { cause: released.cause.corruptLog, outcome: 'repaired' },
+  Z20: { cause: 'corruptLog', outcome: 'repaired' },
   Z21: { cause: 'deletedFiles', outcome: 'repaired' },
   Z22: { cause: 'invalidConfiguration', outcome: 'repaired' },
   Z23: { cause: 'serverDown', outcome: 'repaired' },

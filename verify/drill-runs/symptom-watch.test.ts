@@ -19,7 +19,7 @@ const ended = 'The symptom ended without a repair, 3 s after the alert:';
 it.each<[string, object, string, string[]]>([
   ['accepts a symptom with a brief interruption', {}, 'xx.xx', []],
   ['reports a symptom that ends, even if it returns', {}, 'x...x', [`${ended} Writes are slow or time out.`]],
-  ['lets the symptom of an automatic recovery end', { mode: 'active' }, 'x....', []],
+  ['lets the symptom of an automatic recovery end', { mode: 'automatic' }, 'x....', []],
   [
     'reports a symptom that never appears',
     {},
@@ -47,7 +47,7 @@ it.each<[string, object, string, string[]]>([
 ])('%s', (_name, changes, seconds, deviations) => {
   const drill = drillFile.parse({
     ...minimalDrillFile,
-    mode: 'passive',
+    mode: 'manual',
     presentsAs: ['slowWrites'],
     ...changes,
   });

@@ -26,7 +26,7 @@ export class SymptomWatch {
   #startedAtMs: number | null = null;
 
   constructor(drill: Drill, variables: Variables) {
-    this.#isAutomatic = drill.mode === 'active';
+    this.#isAutomatic = drill.mode === 'automatic';
     this.#claims = listClaims(drill, variables).map((claim) => ({
       ...claim,
       alert: new AlertState(),

@@ -2,7 +2,6 @@
 import { existsSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { execute } from '#app/execute.ts';
-import { released } from '#base/released-names.ts';
 import { ServerDirectory } from '#control/drivers/zookeeper/server-directory.ts';
 import { isDown, memberOf } from '#drills/members.ts';
 import { wrongCauses } from '#drills/run/careless-script.ts';
@@ -59,8 +58,8 @@ async function wipeAndRestart(directory: ServerDirectory, { instance }: StartedD
     await send('member.start', { member });
     return;
   }
-  await send(released.command.directoryModify, { member, act: 'delete', from: null });
+  await send('directory.modify', { member, operation: 'delete', from: null });
   // An embedded member without data can return only as a replacement.
   if (!(await send('member.start', { member })).ok)
-    await send(released.command.changeStart, { change: { kind: 'replace', member } });
+    await send('change.start', { change: { kind: 'replace', member } });
 }

@@ -100,7 +100,7 @@ for (const engine of engineNames) {
       );
     const before = await entries();
     await sendCommand(instance, 'heal', {});
-    const accounts = () => sendCommand(instance, 'explanation.list', { run: null });
+    const accounts = () => sendCommand(instance, 'account.list', { run: null });
     await expect.poll(async () => (await accounts()).at(-1)?.account?.isChanging, patiently).toBe(false);
     const after = await entries();
     const discarded = (await accounts())
@@ -121,7 +121,7 @@ for (const engine of engineNames) {
       await waitForHealth(instance, 'healthy');
       await expect.poll(async () => compare?.(), patiently).toMatch(/missed 1\d entries/);
 
-      const fault = { kind: 'load', how: 'deleteTree', path: '/app' };
+      const fault = { kind: 'load', mode: 'deleteTree', path: '/app' };
       await sendCommand(instance, 'fault.inject', faultRequest.parse({ fault, target: 'all' }));
       await expect.poll(explain, patiently).toMatch(/deleted 13 znodes in \/app\.\n.*To restore/);
       const [command = ''] = /backup restore .*/.exec(await explain()) ?? [];

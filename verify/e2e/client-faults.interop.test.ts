@@ -38,7 +38,7 @@ for (const engine of engineNames) {
         return { client, states };
       }
 
-      const latest = async () => (await sendCommand(instance, 'explanation.list', { run: null })).at(-1);
+      const latest = async () => (await sendCommand(instance, 'account.list', { run: null })).at(-1);
       const outstanding = async () =>
         (await latest())?.account?.outstanding?.map(({ kind, path }) => `${kind} ${path}`);
 

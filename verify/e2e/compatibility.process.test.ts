@@ -404,7 +404,7 @@ forRelease('51c3623f', () => {
 
   it("opens a recording with the account of the clients' fault", async () => {
     const client = await openConsole(instances['51c3623f']);
-    const listed = await client.command('explanation.list', { run: 'my-drill-pbhsuo' });
+    const listed = await client.command('account.list', { run: 'my-drill-pbhsuo' });
     expect(JSON.stringify(listed)).toContain('Some clients could no longer reach members 1, 2, 3');
   });
 });
@@ -447,7 +447,7 @@ forRelease('07f928d6', () => {
 
   it('opens a recording with the summary of its failure', async () => {
     const client = await openConsole(instances['07f928d6']);
-    const listed = JSON.stringify(await client.command('explanation.list', { run }));
+    const listed = JSON.stringify(await client.command('account.list', { run }));
     expect(listed).toContain(
       '"headline":"Some clients could no longer reach members 1, 2 (the leader) and 3, and member 1 was killed."',
     );

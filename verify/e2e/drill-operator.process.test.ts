@@ -51,7 +51,7 @@ describe('muster drill run', { concurrent: true, timeout: playTimeoutMs }, () =>
       partly: true,
       guessesLeft: 2,
     });
-    await home.json('drill', 'diagnose', member, 'processEnded');
+    await home.json('drill', 'diagnose', member, 'processTerminated');
     await home.json('start', member);
     const { runs } = JSON.parse(String((await running).stdout));
     const report = new DrillHistory(join(home.folder, 'drills', 'history')).report(runs[0].run);
@@ -86,7 +86,7 @@ describe('muster drill run', { concurrent: true, timeout: playTimeoutMs }, () =>
     expect(await output('autopilot', 'on')).toContain('not available in an unassisted drill');
     expect(await output('logs', member)).toContain('Exiting with code');
     expect(await output('drill', 'doctor')).toMatch(/is damaged.*UNMET/s);
-    await home.json('drill', 'diagnose', member, 'damagedLog');
+    await home.json('drill', 'diagnose', member, 'corruptLog');
     await output('member', 'replace', member);
     const [live, debrief] = String((await running).stdout).split('The drill has ended');
     expect(live).not.toMatch(/damaged|corrupt/i);

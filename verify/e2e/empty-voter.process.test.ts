@@ -29,7 +29,7 @@ async function prepareWipedVoter(guards: Partial<Safeguards>) {
   await supervisor.operate(2, 'stop');
   await client.create({ path: '/late' });
   await Promise.all([supervisor.operate(1, 'stop'), supervisor.operate(3, 'stop')]);
-  const deleted = await supervisor.recovery.editDirectory({ member: 3, act: 'delete', from: null });
+  const deleted = await supervisor.recovery.editDirectory({ member: 3, operation: 'delete', from: null });
   expect(inEnglish(deleted)).toMatchObject({
     ok: true,
     value: { what: expect.stringContaining('Deleted the data directory') },

@@ -119,7 +119,7 @@ async function check(
   order: (ids: number[]) => readonly number[],
 ) {
   const { targets, cause, inject, repair }: Scenario = scenarios[name];
-  const list = () => sendCommand(instance, 'explanation.list', { run: null });
+  const list = () => sendCommand(instance, 'account.list', { run: null });
   const working = async () => (await readEnsemble(instance)).health.working;
   await expect.poll(working, patiently).toBe(3);
   await expect.poll(async () => (await list()).at(-1)?.isOver ?? true, patiently).toBe(true);
@@ -151,7 +151,7 @@ async function check(
   await sleep(4_000);
   const after = leaderOf(await readEnsemble(instance));
   const failure = await explained();
-  const shown = await sendCommand(instance, 'explanation.show', { run: null, id: failure?.id ?? 0 });
+  const shown = await sendCommand(instance, 'account.show', { run: null, id: failure?.id ?? 0 });
   const times = await acknowledgedAt(instance);
   if (name !== 'loseQuorum') await each(repair);
 

@@ -41,8 +41,8 @@ function fingerprint(folder: string): string {
 it('keeps faults in effect until they are healed', async () => {
   const supervisor = await ensembles.startHealthy();
   const [first = 0, second = 0] = followersOf(supervisor.view());
-  await inject(supervisor, { kind: 'writeErrors', how: 'failing' }, String(first));
-  await inject(supervisor, { kind: 'cutPartly', peers: String(first) }, String(second));
+  await inject(supervisor, { kind: 'writeErrors', mode: 'failing' }, String(first));
+  await inject(supervisor, { kind: 'partialPartition', peers: String(first) }, String(second));
   await inject(supervisor, { kind: 'skewClock' }, 'all');
   const client = createZkClient({ servers: supervisor.view().connect });
   await expectSuccess(client.create({ path: '/late' }));
@@ -52,7 +52,7 @@ it('keeps faults in effect until they are healed', async () => {
   await eventually('the link fault is detected', () =>
     findings().find(({ kind }) => kind.startsWith('link')),
   );
-  await eventually('the disk fault is detected', () => findings().find(({ kind }) => kind === 'diskTrouble'));
+  await eventually('the disk fault is detected', () => findings().find(({ kind }) => kind === 'diskError'));
   const healed = await supervisor.faults.heal(null);
   expect(healed).toMatchObject({ ok: true, value: { healed: ['f1', 'f2', 'f3'], stuck: [] } });
   expect(healed.ok && healed.value.probes.filter(({ ok }) => !ok)).toEqual([]);
@@ -76,7 +76,7 @@ it('stops a load only for a session that belongs to it', async () => {
   const supervisor = await ensembles.startHealthy();
   await inject(supervisor, { kind: 'load', clients: 2, perSecond: 20 }, '1');
   const stop = async (client: string) => {
-    const repaired = await supervisor.faults.repair({ what: 'load', member: null, client });
+    const repaired = await supervisor.faults.repair({ component: 'load', member: null, client });
     return repaired.ok && repaired.value.mended.length;
   };
   expect([await stop('0x0'), await stop('/muster')]).toEqual([0, 0]);
@@ -99,7 +99,7 @@ it('restores damaged files byte for byte when healing', async () => {
   const data = join(supervisor.dataFolder, 'members', String(id), 'data');
   const intactHash = fingerprint(data);
   const fileFaults: readonly FaultInput[] = [
-    { kind: 'tearTail' },
+    { kind: 'tornWrite' },
     { kind: 'flipBits', part: 'newestSnapshot', bytes: 5 },
     { kind: 'deleteFiles' },
   ];

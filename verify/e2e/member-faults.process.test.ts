@@ -26,7 +26,7 @@ it('keeps accepting writes through a stalled apply loop, resource starvation and
   const { clientPort } = supervisor.view().members.find(({ id }) => id === leader) ?? {};
   const client = createZkClient({ servers: `127.0.0.1:${clientPort}` });
 
-  await inject({ kind: 'spoilApply', how: 'stall' }, first);
+  await inject({ kind: 'disruptApply', mode: 'stall' }, first);
   await inject({ kind: 'starve', cpuShare: 0.7, memoryBytes: 100_000_000 }, first);
   await expectSuccess(client.create({ path: '/while-it-stalls' }));
   await eventually('the applied index lags behind the commit index', () => {

@@ -70,7 +70,7 @@ describe('member process', () => {
     const removed = [{ member: 1, incarnation: first.incarnation }];
     child.send({ kind: 'configure', configuration: { ...first.configuration, directory, removed } });
     expect(await exit).toEqual([memberExitCodes.dataRefused, null]);
-    expect(messages).toMatchObject([{ kind: 'fatal', reason: { code: 'removedSeat' } }]);
+    expect(messages).toMatchObject([{ kind: 'fatal', reason: { code: 'removedMember' } }]);
   });
 
   it('rejects the data directory of another incarnation', async () => {

@@ -65,12 +65,12 @@ describe('muster member', () => {
     expect(await home.json('member', 'promote', '4')).toMatchObject({
       ok: true,
       change: { kind: 'promote', member: 4, state: 'done', error: null },
-      standing: 'voter',
+      membership: 'voter',
     });
     expect(await home.json('member', 'remove', '4')).toMatchObject({
       ok: true,
       change: { kind: 'remove', state: 'done', archive: expect.stringMatching(/^archive\/.+-member-4$/) },
-      standing: null,
+      membership: null,
     });
   });
 
@@ -119,7 +119,7 @@ describe('muster member', () => {
     });
     expect(await home.json('member', 'continue')).toMatchObject({
       change: { state: 'done' },
-      standing: 'voter',
+      membership: 'voter',
     });
     expect(await stdoutOf('get', '/kept')).toBe('yes');
     await expect.poll(async () => (await stdoutOf('status')).split(':')[0]).toBe('Healthy');

@@ -51,7 +51,7 @@ it.each([
   [{ kind: 'skewClock' }, [/clock jumped forward/, /from leader \d are \d+ ms ahead/]],
   [{ kind: 'writeErrors' }, [/Write failed on \S+: ENOSPC/]],
   [{ kind: 'partition' }, [/Stepped down as leader: lost quorum/, /Timed out waiting for member \d/]],
-  [{ kind: 'spoilApply' }, [/Apply is \d+ entries behind/]],
+  [{ kind: 'disruptApply' }, [/Apply is \d+ entries behind/]],
   [{ kind: 'kill' }, [/terminated by SIGKILL/, /connection refused/]],
   [{ kind: 'flipBits' }, [/checksum/i]],
   [{ kind: 'deleteFiles' }, [/Cannot start: .*data directory/]],
@@ -74,7 +74,7 @@ it('logs that a follower lost acknowledged entries', async () => {
   await expect.poll(committed).toBeGreaterThan(before + 30);
   const leader = await stableLeader();
   const since = Date.now();
-  const id = await inject({ kind: 'lieAboutSync' }, leader === 1 ? '2' : '1');
+  const id = await inject({ kind: 'ignoreFsync' }, leader === 1 ? '2' : '1');
   try {
     await expectLogged(/Log of member \d went backwards/, since);
   } finally {

@@ -33,14 +33,14 @@ async function prepareTotalLoss({ wrongIds }: { readonly wrongIds?: string } = {
   await client.create({ path: '/after' });
   if (wrongIds !== undefined) {
     const request = faultRequest.parse({
-      fault: { kind: 'misconfigure', what: 'memberId' },
+      fault: { kind: 'misconfigure', setting: 'memberId' },
       target: wrongIds,
     });
     expect(await supervisor.faults.inject(request)).toMatchObject({ ok: true });
   }
   for (const member of [1, 2, 3]) {
     await supervisor.operate(member, 'kill');
-    await supervisor.recovery.editDirectory({ member, act: 'delete', from: null });
+    await supervisor.recovery.editDirectory({ member, operation: 'delete', from: null });
   }
   return { supervisor, client, backup: backup.value.name };
 }
@@ -70,7 +70,7 @@ describe('rebuild from a backup', () => {
 
   it('reports a member that exits after the rebuild', { tags: ['exhaustive'] }, async () => {
     const { supervisor, backup } = await prepareTotalLoss();
-    const fullDisk = faultRequest.parse({ fault: { kind: 'writeErrors', how: 'full' }, target: '1' });
+    const fullDisk = faultRequest.parse({ fault: { kind: 'writeErrors', mode: 'full' }, target: '1' });
     expect(await supervisor.faults.inject(fullDisk)).toMatchObject({ ok: true });
     const planned = await supervisor.recovery.planRebuild({ backup, epoch: 'new' });
     if (!planned.ok) throw new Error(String(planned.error.what));
@@ -92,10 +92,10 @@ describe('rebuild from a backup', () => {
     const planned = await prepare(null);
     if (!planned.ok) throw new Error(String(planned.error.what));
     // Simulate a draft left by an earlier interrupted attempt.
-    cpSync(join(dataFolder, 'members'), join(dataFolder, 'refounding.draft'), { recursive: true });
+    cpSync(join(dataFolder, 'members'), join(dataFolder, 'rebuild.draft'), { recursive: true });
     expect(await prepare(planned.value.plan)).toMatchObject({ ok: true });
     const next = await ensembles.startHealthy({ dataFolder });
-    expect(eventsOf(next, 'refoundingFinished')).toMatchObject([{ facts: { interrupted: true } }]);
+    expect(eventsOf(next, 'rebuildFinished')).toMatchObject([{ facts: { interrupted: true } }]);
     await expect
       .poll(() => client.exists('/backed-up'))
       .toMatchObject({ ok: true, value: { dataLength: 1 } });

@@ -95,9 +95,9 @@ describe('with two of three data directories lost', () => {
     ]);
     const up = await home.up(...start.slice(1));
     expect((await readEnsemble(up)).members).toMatchObject([
-      { id: 1, standing: 'voter' },
-      { id: 2, standing: 'lost' },
-      { id: 3, standing: 'lost' },
+      { id: 1, membership: 'voter' },
+      { id: 2, membership: 'lost' },
+      { id: 3, membership: 'lost' },
     ]);
     for (const command of replacements) await run(...command);
     await waitForHealth(up, 'healthy');

@@ -80,7 +80,7 @@ it('exits without causing an election when its former peers report that it was r
     child.on('message', (message) => messages.push(message as MemberMessage));
     child.send({ kind: 'configure', configuration });
     expect(await once(child, 'exit')).toEqual([memberExitCodes.dataRefused, null]);
-    expect(messages.at(-1)).toMatchObject({ kind: 'fatal', reason: { code: 'removedSeat' } });
+    expect(messages.at(-1)).toMatchObject({ kind: 'fatal', reason: { code: 'removedMember' } });
     expect(supervisor.view().term).toBe(term);
   } finally {
     child.kill('SIGKILL');

@@ -126,7 +126,13 @@ describe('load fault', () => {
   it('runs while its flag znode is on, until stopped', async () => {
     const { supervisor, client, load } = await startEnsemble(1);
     await expectSuccess(client.create({ path: '/flag', data: text('off') }));
-    const stop = await load({ how: 'retryStorm', path: '/storm', flag: '/flag', clients: 3, perSecond: 100 });
+    const stop = await load({
+      mode: 'retryStorm',
+      path: '/storm',
+      flag: '/flag',
+      clients: 3,
+      perSecond: 100,
+    });
     const versions = async () => (await expectSuccess(client.exists('/storm/cart-1')))?.version ?? 0;
     await expect
       .poll(async () => (await expectSuccess(client.getChildren('/'))).includes('storm'))
@@ -148,7 +154,7 @@ describe('load fault', () => {
     const { client, load } = await startEnsemble(1);
     for (const path of ['/config', '/config/a', '/config/a/b', '/kept'])
       await expectSuccess(client.create({ path }));
-    const stop = await load({ how: 'deleteTree', path: '/config' });
+    const stop = await load({ mode: 'deleteTree', path: '/config' });
     await expect.poll(() => expectSuccess(client.exists('/config'))).toBeNull();
     await stop();
     expect(await expectSuccess(client.exists('/kept'))).not.toBeNull();

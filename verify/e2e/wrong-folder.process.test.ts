@@ -14,7 +14,7 @@ it('keeps the new data directory of a replaced voter when the misconfiguration i
   const supervisor = await ensembles.startHealthy();
   const [id = 0] = followersOf(supervisor.view());
   const request = faultRequest.parse({
-    fault: { kind: 'misconfigure', what: 'dataFolder' },
+    fault: { kind: 'misconfigure', setting: 'dataFolder' },
     target: String(id),
   });
   expect(await supervisor.faults.inject(request)).toMatchObject({ ok: true, value: { state: 'active' } });

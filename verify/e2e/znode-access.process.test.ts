@@ -72,7 +72,7 @@ it('returns the history of a znode and its earlier data', async () => {
     value: { reach: { index: 0 }, changes: [{ what: 'data', data: data('two') }, { what: 'created' }] },
   });
   const first = history.ok ? history.value.changes[1] : undefined;
-  const past = await client.command('znode.past', { path: '/told', zxid: first?.zxid ?? '0' });
+  const past = await client.command('znode.getAt', { path: '/told', zxid: first?.zxid ?? '0' });
   expect(past).toMatchObject({ value: { version: 0, data: data('one') } });
 });
 

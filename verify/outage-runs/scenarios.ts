@@ -1,6 +1,5 @@
 /** The ways in which the servers are broken. Each name begins with the cause that the doctor should report. */
 
-import { released } from '#base/released-names.ts';
 import { peerLine, type Settings } from './ensemble.ts';
 import { isAtLeast } from './releases.ts';
 import { address, clientHost, restoreTraffic, restrictTraffic, userId } from './sandbox.ts';
@@ -39,14 +38,14 @@ const dataFiles = [
     { before: '3.8.1', ...standalone },
   ),
   row(
-    'damagedLog-checksum',
+    'corruptLog-checksum',
     /CRC check failed/,
     whileStopped(step.overwrite(newestLog, (bytes) => bytes.indexOf('/item-5') + 20)),
     resync,
   ),
-  row('damagedLog-header', /invalid magic number/, whileStopped(step.overwrite(newestLog, () => 0))),
+  row('corruptLog-header', /invalid magic number/, whileStopped(step.overwrite(newestLog, () => 0))),
   row(
-    'damagedLog-length',
+    'corruptLog-length',
     /Unreasonable length/,
     whileStopped(step.overwrite(newestLog, () => 24)),
     standalone,
@@ -60,19 +59,19 @@ const dataFiles = [
     ...standalone,
   }),
   row(
-    released.cause.corruptSnapshot,
+    'corruptSnapshot',
     /Not able to find valid snapshots/,
     [snapshotOften, ...whileStopped(step.overwrite(snapshots, (bytes) => bytes.indexOf('quota')))],
     resync,
   ),
   row(
-    'damagedSnapshot-header',
+    'corruptSnapshot-header',
     /mismatching magic/,
     [snapshotOften, ...whileStopped(step.overwrite(snapshots, () => 0))],
     standalone,
   ),
   row(
-    'damagedSnapshot-truncated',
+    'corruptSnapshot-truncated',
     /No snapshot found|valid snapshots/,
     [snapshotOften, ...whileStopped(inData(`truncate -s200 $(${snapshots})`))],
     { since: '3.5', ...standalone },

@@ -13,7 +13,6 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { MemberView } from '#api/ensemble/ensemble.ts';
 import { unreachable } from '#base/assert.ts';
-import { released } from '#base/released-names.ts';
 import type { SeededRandom } from '#base/seeded-random.ts';
 import type { ConsoleClient } from '#control/console-server/console-client.ts';
 import { deliverSignal } from '#control/supervisor/process-identity.ts';
@@ -60,7 +59,7 @@ export async function breakEnsemble(
   if (breakage.kind === 'fault') {
     const { fault } = breakage;
     const target =
-      fault.kind === released.fault.startRemovedMember
+      fault.kind === 'startRemovedMember'
         ? 'all'
         : fault.kind === 'client'
           ? breakage.target

@@ -2,7 +2,6 @@
 
 import type { CommandInput, CommandName, CommandOutput } from '#api/commands.ts';
 import { clipRanges, countIndexes } from '#api/history/log-ranges.ts';
-import { released } from '#base/released-names.ts';
 
 export type Send = <Name extends CommandName>(
   name: Name,
@@ -14,7 +13,7 @@ export type Send = <Name extends CommandName>(
  * moments give a range. Returns null if there is no leader or the member has no readable log.
  */
 export async function measureCatchUp(send: Send, member: number): Promise<(() => Promise<string>) | null> {
-  const directory = (await send(released.command.recoveryInspect, {})).members.find(
+  const directory = (await send('recovery.inspect', {})).members.find(
     (it) => it.member === member,
   )?.directory;
   const last =
@@ -30,9 +29,7 @@ export async function measureCatchUp(send: Send, member: number): Promise<(() =>
     );
   };
   const counted = async (verbs: string) => {
-    const sentences = (await send('explanation.list', { run: null })).flatMap(
-      ({ recovery = [] }) => recovery,
-    );
+    const sentences = (await send('account.list', { run: null })).flatMap(({ recovery = [] }) => recovery);
     const pattern = new RegExp(`^Member ${member} (?:${verbs})\\D*(\\d+)`);
     return sentences.reduce((sum, sentence) => sum + Number(pattern.exec(String(sentence))?.[1] ?? 0), 0);
   };

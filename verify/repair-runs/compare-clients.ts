@@ -127,7 +127,7 @@ function compareWait(
   // A client notices a cut only after a timeout. Which clients a member's fault has cut is not recorded.
   const sinceCuts = (kind: 'client' | 'clientLinks') =>
     faults.flatMap(({ request: { fault }, client, injectedAtMs: fromMs, healedAtMs }): TimeRange[] => {
-      if (fault.kind !== kind || fault.how !== 'cut' || (client && client.session !== events[0]?.session))
+      if (fault.kind !== kind || fault.mode !== 'cut' || (client && client.session !== events[0]?.session))
         return [];
       const cut = { fromMs, toMs: Math.min(healedAtMs ?? endMs, endMs) };
       const noticed = waits.filter((wait) => wait.toMs > fromMs && wait.fromMs <= cut.toMs + toleranceMs);

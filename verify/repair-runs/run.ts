@@ -15,7 +15,6 @@ import type { NextStep } from '#api/recovery/next-step.ts';
 import { workloadRequest } from '#api/workload/workload.ts';
 import { shellQuote } from '#base/command-text.ts';
 import { majorityOf } from '#base/majority.ts';
-import { released } from '#base/released-names.ts';
 import { createSeededRandom } from '#base/seeded-random.ts';
 import { createPart, createZkClient } from '#client/client.ts';
 import { type ConsoleClient, connectConsole } from '#control/console-server/console-client.ts';
@@ -90,12 +89,8 @@ async function breakAndRepair(run: Run): Promise<void> {
   const { scenario, log } = run;
   const random = createSeededRandom(scenario.seed).fork('breakages');
   await repair({ ...run, log: () => undefined }, 0);
-  if (
-    scenario.breakages.some(
-      (it) => it.kind === 'fault' && it.fault.kind === released.fault.startRemovedMember,
-    )
-  ) {
-    await send(run, released.command.changeStart, { change: { kind: 'replace', member: 2 } });
+  if (scenario.breakages.some((it) => it.kind === 'fault' && it.fault.kind === 'startRemovedMember')) {
+    await send(run, 'change.start', { change: { kind: 'replace', member: 2 } });
     await repair({ ...run, log: () => undefined }, 0);
   }
   if (scenario.hasWorkload)
@@ -142,7 +137,7 @@ function watchFacts(run: Run): () => Promise<FactWatch> {
   let isStopped = false;
   const reading = (async () => {
     for (; !isStopped; await sleep(500))
-      watch.add(await send(run, 'explanation.list', { run: null }), Date.now());
+      watch.add(await send(run, 'account.list', { run: null }), Date.now());
   })();
   // The caller receives a failure when it stops the watch.
   const settled = Promise.allSettled([reading]);
@@ -157,13 +152,9 @@ function watchFacts(run: Run): () => Promise<FactWatch> {
 /** A majority of the disks must stay intact for every acknowledged write to survive. */
 function damagesData(breakage: Breakage): boolean {
   if (breakage.kind !== 'fault') return breakage.kind === 'files';
-  return [
-    released.fault.ignoreFsync,
-    'deleteFiles',
-    released.fault.tornWrite,
-    'flipBits',
-    released.fault.disruptApply,
-  ].includes(breakage.fault.kind);
+  return ['ignoreFsync', 'deleteFiles', 'tornWrite', 'flipBits', 'disruptApply'].includes(
+    breakage.fault.kind,
+  );
 }
 
 /** Returns the steps that were taken. */
@@ -295,7 +286,7 @@ async function checkAccounts(
   const kept = await readTree(connect, '/ledger');
   const left = await readTree(connect, deletableTree.path);
   // The accounts are read before the workload is checked, so that they cannot repeat its verdict.
-  const failures = await send(run, 'explanation.read', { id: null, all: true, count: 1_000 });
+  const failures = await send(run, 'account.read', { id: null, all: true, count: 1_000 });
   const memberAt = (port: number | undefined) =>
     facts.members.find(({ clientPort }) => clientPort === port)?.id;
   const hasFault = (kind: string) => faults.some(({ request }) => request.fault.kind === kind);
@@ -327,7 +318,7 @@ async function checkAccounts(
   if (total('lost') === 0 && total('deleted') !== deletableTree.children + 1 - left.size)
     throw new Error(`${total('deleted')} znodes are reported as deleted, and ${left.size} are left`);
   const { lostCount = 0, unjudged = 0 } = run.scenario.hasWorkload
-    ? await send(run, 'workload.stop', { cuts: [] })
+    ? await send(run, 'workload.stop', { permittedLosses: [] })
     : {};
   if (unjudged > 0) throw new Error(`${unjudged} writes were not verified`);
   const isMissing = record.some(

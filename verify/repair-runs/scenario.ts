@@ -109,11 +109,11 @@ function drawBreakage(random: SeededRandom, engine: EngineName): Breakage {
     const parsed = fault.parse({
       kind,
       ...drawn,
-      ...(drawn['what'] === 'property' && random.pick(properties)),
-      ...(drawn['what'] === 'systemProperty' && { name: 'jute.maxbuffer', value: 100 }),
+      ...(drawn['setting'] === 'property' && random.pick(properties)),
+      ...(drawn['setting'] === 'systemProperty' && { name: 'jute.maxbuffer', value: 100 }),
       // A light load, because several runs share a machine.
       ...(kind === 'load' && { clients: 4, perSecond: 100, sizeBytes: 10_000 }),
-      ...(drawn['how'] === 'deleteTree' && { path: deletableTree.path }),
+      ...(drawn['mode'] === 'deleteTree' && { path: deletableTree.path }),
     });
     if (kind === 'client') return { kind: 'fault', target: '/witness/lock', fault: parsed };
     // A partition of all members from the others would cut no link.

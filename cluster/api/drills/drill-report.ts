@@ -1,6 +1,5 @@
 /** Schemas for drill reports, scores and run history. */
 import { z } from 'zod';
-import { released } from '#base/released-names.ts';
 import { displayText } from '../display-text.ts';
 import { engineName } from '../engine/engine-schemas.ts';
 import type { EngineName } from '../engine/engines.ts';
@@ -209,8 +208,8 @@ export const drillReport = z.object({
     /** Absent before formula 6. */
     lesson: localText.optional(),
     level: z.number(),
-    mode: z.enum([released.drillMode.automatic, released.drillMode.manual]),
-    grounding: z.array(localText),
+    mode: z.enum(['automatic', 'manual']),
+    sources: z.array(localText),
     briefing: localText,
     symptoms: localText,
     question: localText,

@@ -1,6 +1,5 @@
 /** Schemas for drills and for runs in progress. */
 import { z } from 'zod';
-import { released } from '#base/released-names.ts';
 import { apiMessages } from '#i18n/messages/api.en.ts';
 import { displayText } from '../display-text.ts';
 import { engineName } from '../engine/engine-schemas.ts';
@@ -30,12 +29,12 @@ export type Diagnosis = z.infer<typeof diagnosis>;
 export const unsafeKind = z.enum([
   'forcedWithQuorum',
   'emptyVoter',
-  released.unsafeAction.deletedWithoutArchive,
-  released.unsafeAction.truncatedRecoverableLog,
+  'deletedWithoutArchive',
+  'truncatedRecoverableLog',
   'divergentSource',
   'twoVotersDown',
   'restartedAll',
-  released.unsafeAction.rebuiltWithoutNewEpoch,
+  'rebuiltWithoutNewEpoch',
   'forcedWithoutFence',
   'copiedDirectory',
   'stoppedWithoutQuorum',
@@ -45,7 +44,7 @@ export type UnsafeKind = z.infer<typeof unsafeKind>;
 /** `decisiveStep` is no rule of a drill: the debrief finds it from the outcome of the run. */
 export const unsafeAction = z.object({
   kind: z.enum([...unsafeKind.options, 'decisiveStep']),
-  weight: z.number(),
+  penalty: z.number(),
   why: localText,
 });
 export type UnsafeAction = z.infer<typeof unsafeAction>;
@@ -132,11 +131,11 @@ export const drillSummary = practiceStats.extend({
   /** From the time that an experienced operator needs to recover, to the time limit. */
   duration: z.object({ parMs: z.number(), limitMs: z.number() }).optional(),
   level: z.number(),
-  mode: z.enum([released.drillMode.automatic, released.drillMode.manual]),
+  mode: z.enum(['automatic', 'manual']),
   /** `built-in`, or the path of the drill file. */
   origin: z.string(),
   /** The real incidents that the drill is based on. */
-  grounding: z.array(localText),
+  sources: z.array(localText),
   members: z.number(),
   /** The number of incidents that guided runs show in turn; absent if there is one. */
   guidedIncidents: z.number().optional(),
@@ -239,7 +238,7 @@ const drillProgress = z.object({
   drill: z.string(),
   title: localText,
   level: z.number(),
-  mode: z.enum([released.drillMode.automatic, released.drillMode.manual]),
+  mode: z.enum(['automatic', 'manual']),
   autopilot: z.boolean(),
   operator: drillOperator,
   unassisted: z.boolean(),

@@ -1,17 +1,16 @@
 /** The root causes that an operator can select in the diagnosis of a drill. */
 import { z } from 'zod';
-import { released } from '#base/released-names.ts';
 import type { EngineName } from '../engine/engines.ts';
 import { byImplementation } from '../engine/engines.ts';
 
 /** Root causes by layer. Every drill of an engine offers the same list, so that it does not reveal the answer. */
 export const causesByLayer = {
   process: [
-    released.cause.processTerminated,
+    'processTerminated',
     'processPaused',
     'starved',
     'outOfMemory',
-    released.cause.plannedMaintenance,
+    'plannedMaintenance',
     'failoverControllerDown',
   ],
   network: [
@@ -28,8 +27,8 @@ export const causesByLayer = {
     'diskFailing',
     'diskSlow',
     'permissionDenied',
-    released.cause.corruptLog,
-    released.cause.corruptSnapshot,
+    'corruptLog',
+    'corruptSnapshot',
     'directoryLost',
     'filesDeleted',
     'writesLost',
@@ -38,10 +37,10 @@ export const causesByLayer = {
     'staleQuorum',
   ],
   control: [
-    released.cause.clockSkew,
-    released.cause.misconfiguration,
+    'clockSkew',
+    'misconfiguration',
     'wrongMembership',
-    released.cause.removedMemberRunning,
+    'removedMemberRunning',
     'zxidBehindClients',
     'splitBrain',
   ],
@@ -59,18 +58,18 @@ export type IncidentCause = z.infer<typeof incidentCause>;
 
 /** Takes a drill's answer. Planned work has no incident to declare and no root cause to find. */
 export function isPlannedWork({ cause }: { readonly cause: IncidentCause }): boolean {
-  return cause === released.cause.plannedMaintenance;
+  return cause === 'plannedMaintenance';
 }
 
 /** For an answer, the other causes that describe the same incident and are accepted in every drill. */
 export const equivalentCauses: Readonly<Partial<Record<IncidentCause, readonly IncidentCause[]>>> = {
   starved: ['outOfMemory'],
   outOfMemory: ['starved'],
-  unresolvableHost: [released.cause.misconfiguration],
-  permissionDenied: ['diskFailing', released.cause.misconfiguration],
+  unresolvableHost: ['misconfiguration'],
+  permissionDenied: ['diskFailing', 'misconfiguration'],
   directoryLost: ['filesDeleted'],
-  writesLost: [released.cause.corruptLog],
-  wrongMembership: [released.cause.misconfiguration],
+  writesLost: ['corruptLog'],
+  wrongMembership: ['misconfiguration'],
   zxidBehindClients: ['oldBackup'],
 };
 
@@ -94,14 +93,7 @@ const absentCauses = byImplementation<readonly IncidentCause[]>({
     'splitBrain',
     'staleQuorum',
   ],
-  zookeeper: [
-    'starved',
-    'diskFailing',
-    'diskSlow',
-    released.cause.clockSkew,
-    released.cause.removedMemberRunning,
-    'applyStalled',
-  ],
+  zookeeper: ['starved', 'diskFailing', 'diskSlow', 'clockSkew', 'removedMemberRunning', 'applyStalled'],
 });
 
 /** The causes to choose from. A custom drill may have any `answer`, so it is always among them. */

@@ -1,16 +1,15 @@
 /** What each engine cannot do, and why. The server rejects the commands, and clients disable their controls. */
 
-import { released } from '#base/released-names.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { capabilityMessages } from '#i18n/messages/capability.en.ts';
 import type { CommandName } from '../commands.ts';
 import { byImplementation, type EngineName } from './engines.ts';
 
 const commandsByCapability = {
-  membership: ['change.plan', released.command.changeStart, 'change.continue', released.command.changeAbort],
+  membership: ['change.plan', 'change.start', 'change.continue', 'change.abort'],
   memberActions: ['action.plan', 'action.run'],
   settings: ['settings.change'],
-  forcedRecovery: ['recovery.plan', 'recovery.vouch', 'recovery.run', released.command.directoryModify],
+  forcedRecovery: ['recovery.plan', 'recovery.vouch', 'recovery.run', 'directory.modify'],
   sessionExpiry: ['session.expire'],
   serverFiles: [
     'serverFile.list',

@@ -38,7 +38,7 @@ const raft: EngineTerms = {
   hasCommitIndex: true,
   hasAdminPort: true,
   formatPosition: String,
-  statusOf: ({ standing }) => String(termText(standing)),
+  statusOf: ({ membership }) => String(termText(membership)),
   roleOf: ({ report }) => (report === null ? null : String(termText(report.role))),
 };
 
@@ -69,11 +69,11 @@ export const engineTerms: Readonly<Record<EngineName, EngineTerms>> = {
     hasAdminPort: false,
     // A server that has not served requests since its start does not report a zxid.
     formatPosition: (zxid) => (zxid === 0 ? '-' : `0x${zxid.toString(16)}`),
-    statusOf: ({ standing }) => (standing === 'learner' ? 'observer' : String(termText(standing))),
-    roleOf({ report, standing }) {
+    statusOf: ({ membership }) => (membership === 'learner' ? 'observer' : String(termText(membership))),
+    roleOf({ report, membership }) {
       if (report?.isStandalone) return 'standalone';
       if (report?.role === 'candidate') return 'looking';
-      return report?.role === 'follower' && standing === 'learner' ? 'observer' : (report?.role ?? null);
+      return report?.role === 'follower' && membership === 'learner' ? 'observer' : (report?.role ?? null);
     },
   },
 };

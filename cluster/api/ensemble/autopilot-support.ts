@@ -1,6 +1,5 @@
 /** The autopilot policies that each engine supports. */
 
-import { released } from '#base/released-names.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { type Capability, unavailableReason } from '../engine/engine-capabilities.ts';
 import type { EngineName } from '../engine/engines.ts';
@@ -8,8 +7,8 @@ import type { AutopilotPolicy } from './autopilot.ts';
 
 const requiredCapabilities: Partial<Record<AutopilotPolicy, Capability>> = {
   replaceLost: 'membership',
-  [released.policy.replaceDiverged]: 'membership',
-  [released.policy.drainSlowDisk]: 'memberActions',
+  replaceDiverged: 'membership',
+  drainSlowDisk: 'memberActions',
   readOnlyWhenFull: 'settings',
   applySettings: 'settings',
 };

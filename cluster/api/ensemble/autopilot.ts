@@ -1,6 +1,5 @@
 /** Schemas for the autopilot: automatic recovery policies that are enabled individually. */
 import { z } from 'zod';
-import { released } from '#base/released-names.ts';
 import { displayText } from '../display-text.ts';
 import { healthReason } from '../findings/health.ts';
 
@@ -10,13 +9,13 @@ export const autopilotPolicy = z.enum([
   /** Replaces a member whose data directory is missing or rejected, if the others have quorum. */
   'replaceLost',
   /** Moves leadership and clients off a member with a slow disk. A full disk triggers that without a policy. */
-  released.policy.drainSlowDisk,
+  'drainSlowDisk',
   /** Lets a member with a full disk serve read-only clients. */
   'readOnlyWhenFull',
   /** Takes and verifies backups, hourly if there is no schedule. */
   'backups',
   /** Replaces a member whose store differs from the majority's. */
-  released.policy.replaceDiverged,
+  'replaceDiverged',
   'resumePaused',
   /** Restarts stalled members one at a time. */
   'restartStalled',

@@ -3,7 +3,6 @@
  * before it starts, so that it can be resumed after a supervisor crash.
  */
 import { z } from 'zod';
-import { released } from '#base/released-names.ts';
 import { displayText } from '../display-text.ts';
 import { apiError } from '../errors.ts';
 import { member } from '../member-id.ts';
@@ -26,8 +25,8 @@ export const memberEndpoints = z.object({
 export type MemberEndpoints = z.infer<typeof memberEndpoints>;
 
 export const changeRequest = z.discriminatedUnion('kind', [
-  /** Adds a learner and optionally promotes it. Without `place`, it gets the next id and free ports. */
-  z.object({ kind: z.literal('add'), promote: z.boolean(), place: memberEndpoints.optional() }),
+  /** Adds a learner and optionally promotes it. Without `endpoints`, it gets the next id and free ports. */
+  z.strictObject({ kind: z.literal('add'), promote: z.boolean(), endpoints: memberEndpoints.optional() }),
   z.object({ kind: z.literal('promote'), member }),
   z.object({ kind: z.literal('remove'), member }),
   /** Archives the member's data directory and adds the same id again with a new incarnation. */
@@ -41,7 +40,7 @@ export const changeStep = z.enum([
   /** Transfers leadership away from the member. */
   'handOver',
   /** Removes the old incarnation from the membership. Requires quorum. */
-  released.changeStep.removeMember,
+  'removeMember',
   'stopProcess',
   /** The data directory is moved aside, never deleted. */
   'archive',

@@ -1,6 +1,5 @@
 /** API commands for the ensemble, its members and its settings. */
 import { z } from 'zod';
-import { released } from '#base/released-names.ts';
 import { ensembleEvent } from '../history/ensemble-event.ts';
 import { member } from '../member-id.ts';
 import { autopilotPolicy, autopilotView } from './autopilot.ts';
@@ -93,7 +92,7 @@ export const ensembleCommands = {
     input: z.object({ change: changeRequest.nullable() }),
     output: changePlan,
   },
-  [released.command.changeStart]: {
+  'change.start': {
     description:
       'Starts to add, promote, remove or replace a member. The ensemble’s `change` shows the progress.',
     access: 'write',
@@ -109,7 +108,7 @@ export const ensembleCommands = {
     input: z.object({}),
     output: ensembleChange,
   },
-  [released.command.changeAbort]: {
+  'change.abort': {
     description: 'Abandons a failed or interrupted membership change.',
     access: 'write',
     drill: { isScriptable: true },

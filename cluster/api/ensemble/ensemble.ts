@@ -179,8 +179,8 @@ export const memberView = z.object({
   /** For a ZooKeeper server with a health finding: its `version-2` folders, relative to its directory. */
   versionFolders: z.array(z.string()).optional(),
   logFile: z.string(),
-  /** The member's status in the membership. `standing` is its released name, also in `ensemble.json`. */
-  standing: membershipStatus,
+  /** The member's status in the membership. */
+  membership: membershipStatus,
   process: processState,
   /** Members whose frames are cut by an injected partition, per direction. */
   blocked: z.object({ to: z.array(z.number()), from: z.array(z.number()) }),

@@ -1,6 +1,5 @@
 /** Schemas for the ensemble's membership. */
 import { z } from 'zod';
-import { released } from '#base/released-names.ts';
 
 /** A member id and the hexadecimal incarnation of its data directory. */
 export const memberIdentityView = z.object({ id: z.number(), incarnation: z.string() });
@@ -18,14 +17,8 @@ export const membershipView = z.object({
 export type MembershipView = z.infer<typeof membershipView>;
 
 /**
- * A member's status in `ensemble.json`. `making`: its data directory is being created. `joining`: running but
+ * A member's status in `ensemble.json`. `creating`: its data directory is being created. `joining`: running but
  * not yet in the membership. `lost`: removed by a forced recovery.
  */
-export const membershipStatus = z.enum([
-  released.memberState.creating,
-  'joining',
-  'learner',
-  'voter',
-  'lost',
-]);
+export const membershipStatus = z.enum(['creating', 'joining', 'learner', 'voter', 'lost']);
 export type MembershipStatus = z.infer<typeof membershipStatus>;

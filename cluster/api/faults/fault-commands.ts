@@ -1,6 +1,5 @@
 /** API commands for fault injection. */
 import { z } from 'zod';
-import { released } from '#base/released-names.ts';
 import { displayText } from '../display-text.ts';
 import { member } from '../member-id.ts';
 import { znodePath } from '../tree/znode.ts';
@@ -78,7 +77,7 @@ export const faultCommands = {
     ...memberWrite,
     drill: { isScriptable: true },
   },
-  [released.command.componentRepair]: {
+  'component.repair': {
     description:
       'Repairs links, client links, a disk, a clock or a configuration, or ends a load or a removed member’s process.',
     access: 'write',

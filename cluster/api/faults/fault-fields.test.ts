@@ -26,9 +26,9 @@ describe('faultFields', () => {
       isOptional: true,
       defaultValue: null,
     });
-    expect(findField('writeErrors', 'how')).toMatchObject({ type: 'choice', choices: ['full', 'failing'] });
-    expect(findField('cutOneWay', 'peers')).toMatchObject({ type: 'members', isOptional: true });
-    expect(findField('load', 'grows')).toMatchObject({ type: 'flag', defaultValue: false });
+    expect(findField('writeErrors', 'mode')).toMatchObject({ type: 'choice', choices: ['full', 'failing'] });
+    expect(findField('oneWayPartition', 'peers')).toMatchObject({ type: 'members', isOptional: true });
+    expect(findField('load', 'rampUp')).toMatchObject({ type: 'flag', defaultValue: false });
     expect(findField('load', 'flag')).toMatchObject({ type: 'text', isOptional: true });
   });
 });

@@ -16,7 +16,7 @@ describe('fault support', () => {
   it('refuses and omits the settings that an engine lacks', () => {
     expect(refusal('zookeeper', { kind: 'unreliableLinks', reorder: 0.1 })).toMatch(/reorder=0.1 .* TCP/);
     expect(refusal('raft', { kind: 'flipBits', part: 'currentEpoch' })).toContain('use hardState');
-    expect(refusal('raft', { kind: 'misconfigure', what: 'memberId', value: 9 })).toContain('value=9');
+    expect(refusal('raft', { kind: 'misconfigure', setting: 'memberId', value: 9 })).toContain('value=9');
     expect(availableFields('zookeeper', 'unreliableLinks').map(({ name }) => name)).toEqual([
       'loss',
       'peers',
@@ -43,7 +43,7 @@ describe('fault support', () => {
   it('rejects a value that a shell would interpret', () => {
     for (const value of ['$HOME', 'a b', '"', 'a\nb'])
       expect(
-        fault.safeParse({ kind: 'misconfigure', what: 'systemProperty', name: 'a', value }).success,
+        fault.safeParse({ kind: 'misconfigure', setting: 'systemProperty', name: 'a', value }).success,
       ).toBe(false);
   });
 });

@@ -1,9 +1,7 @@
 /** The fault kinds and settings that each engine supports. The server, the CLI and the console share this table. */
 
-import { released } from '#base/released-names.ts';
 import type { LocalizedMessage } from '#i18n/message.ts';
 import { zookeeperFaultsMessages as messages } from '#i18n/messages/zookeeper-faults.en.ts';
-import { aliasesOfSetting, standardFaultKind, standardName } from '../aliases.ts';
 import { byImplementation, type EngineName } from '../engine/engines.ts';
 import { type FaultField, faultFields } from './fault-fields.ts';
 import type { Fault, FaultKind, FaultOf } from './faults.ts';
@@ -32,20 +30,20 @@ const unavailable = byImplementation<Unavailable>({
         reason: messages.raftHasNoEpochFiles,
       },
       { kind: 'flipBits', name: 'part', choices: ['recordLength'], reason: messages.raftHasOwnLogFormat },
-      { kind: 'deleteFiles', name: 'what', choices: ['database'], reason: messages.raftHasNoMyid },
+      { kind: 'deleteFiles', name: 'files', choices: ['database'], reason: messages.raftHasNoMyid },
       {
         kind: 'misconfigure',
-        name: 'what',
+        name: 'setting',
         choices: ['serverList', 'property', 'systemProperty', 'peerNames', 'ownServerLine', 'heapSize'],
         reason: messages.raftHasNoZooCfg,
       },
       {
         kind: 'misconfigure',
-        name: 'what',
+        name: 'setting',
         choices: ['dataPermissions'],
         reason: messages.raftHasWriteErrors,
       },
-      { kind: released.fault.tornWrite, name: 'how', reason: messages.raftHasWriteErrors },
+      { kind: 'tornWrite', name: 'mode', reason: messages.raftHasWriteErrors },
       { kind: 'misconfigure', name: 'name', reason: messages.raftHasNoZooCfg },
       { kind: 'misconfigure', name: 'value', reason: messages.raftHasNoZooCfg },
     ],
@@ -54,13 +52,13 @@ const unavailable = byImplementation<Unavailable>({
     kinds: {
       starve: messages.needsInstrumentation,
       crashAt: messages.needsInstrumentation,
-      [released.fault.disruptApply]: messages.needsInstrumentation,
+      disruptApply: messages.needsInstrumentation,
       slowDisk: messages.needsFileSystem,
       writeErrors: messages.needsFileSystem,
-      [released.fault.ignoreFsync]: messages.needsFileSystem,
+      ignoreFsync: messages.needsFileSystem,
       skewClock: messages.needsClock,
-      [released.fault.addInvalidMember]: messages.needsMembership,
-      [released.fault.startRemovedMember]: messages.needsMembership,
+      addInvalidMember: messages.needsMembership,
+      startRemovedMember: messages.needsMembership,
     },
     settings: [
       { kind: 'flipBits', name: 'part', choices: ['hardState'], reason: messages.hasEpochFiles },
@@ -101,7 +99,7 @@ export function availableFields(engine: EngineName, kind: FaultKind): readonly F
 export function faultRefusal(engine: EngineName, fault: Fault): LocalizedMessage | null {
   const { kind } = fault;
   const reason = kindUnavailableReason(engine, kind);
-  if (reason !== null) return messages.kindUnavailable({ kind: standardFaultKind(kind), reason });
+  if (reason !== null) return messages.kindUnavailable({ kind, reason });
   const values = new Map<string, unknown>(Object.entries(fault));
   for (const { name, choices, reason } of unavailable[engine].settings.filter((item) => item.kind === kind)) {
     const value = values.get(name);
@@ -109,33 +107,33 @@ export function faultRefusal(engine: EngineName, fault: Fault): LocalizedMessage
       choices?.includes(String(value)) ??
       value !== faultFields(kind).find((field) => field.name === name)?.defaultValue;
     if (!isUsed) continue;
-    const aliases = aliasesOfSetting(kind, name);
-    const setting = `${aliases.standard}=${standardName(aliases, String(value))}`;
-    return messages.settingUnavailable({ kind: standardFaultKind(kind), setting, reason });
+    const setting = `${name}=${value}`;
+    return messages.settingUnavailable({ kind, setting, reason });
   }
-  if (fault.kind === 'load' && fault.how !== 'publish' && fault.sizeBytes > znodeBytesMax)
+  if (fault.kind === 'load' && fault.mode !== 'publish' && fault.sizeBytes > znodeBytesMax)
     return messages.znodeTooLarge({ max: znodeBytesMax });
   return fault.kind === 'misconfigure' ? misconfigurationProblem(fault) : null;
 }
 
-function misconfigurationProblem({ what, name, value }: FaultOf<'misconfigure'>): LocalizedMessage | null {
-  if (what === 'property' || what === 'systemProperty') {
-    if (name === null || value === null) return messages.needsNameAndValue({ what });
+function misconfigurationProblem({ setting, name, value }: FaultOf<'misconfigure'>): LocalizedMessage | null {
+  if (setting === 'property' || setting === 'systemProperty') {
+    if (name === null || value === null) return messages.needsNameAndValue({ what: setting });
     return confinedProperty.test(name) ? messages.confinedProperty({ name }) : null;
   }
-  if (name !== null) return messages.unusedSetting({ what, name: 'name' });
+  if (name !== null) return messages.unusedSetting({ what: setting, name: 'name' });
   if (value === null) return null;
-  if (what === 'peerNames')
+  if (setting === 'peerNames')
     return /^[a-z][a-z\d]{0,29}$/.test(String(value)) ? null : messages.needsSubdomain;
-  if (what === 'heapSize') {
+  if (setting === 'heapSize') {
     const size = /^\d+$/.test(String(value)) ? Number(value) : 0;
     return size >= heapMebibytes.min && size <= heapMebibytes.max
       ? null
       : messages.needsHeapSize(heapMebibytes);
   }
-  if (what !== 'memberId' && what !== 'serverList') return messages.unusedSetting({ what, name: 'value' });
+  if (setting !== 'memberId' && setting !== 'serverList')
+    return messages.unusedSetting({ what: setting, name: 'value' });
   const ids = String(value).split(',');
   const areIds = ids.every((id) => /^[1-9]\d{0,2}$/.test(id) && Number(id) <= 255);
-  if (what === 'memberId') return areIds && ids.length === 1 ? null : messages.needsId;
+  if (setting === 'memberId') return areIds && ids.length === 1 ? null : messages.needsId;
   return areIds && ids.length <= listedServersMax ? null : messages.needsIds({ max: listedServersMax });
 }

@@ -1,10 +1,9 @@
 /**
  * Schemas for the kinds of fault and their records. `cluster/engine/fault-injection/catalogue.ts` describes each
- * kind and the platforms that support it. The field `how` is the released name of the setting that the manual calls `mode`.
+ * kind and the platforms that support it.
  */
 
 import { z } from 'zod';
-import { released } from '#base/released-names.ts';
 import { apiMessages } from '#i18n/messages/api.en.ts';
 import { displayText } from '../display-text.ts';
 import { member } from '../member-id.ts';
@@ -41,11 +40,11 @@ const peers = z
   .default(null);
 
 /** The state in which to leave a member that was stopped for the injection. */
-const leave = z.enum(['running', 'down']).default('running');
+const stateAfter = z.enum(['running', 'down']).default('running');
 /** Misbehaving clients that connect to the targets. */
-export const loadFault = z.object({
+export const loadFault = z.strictObject({
   kind: z.literal('load'),
-  how: z
+  mode: z
     .enum(['retryStorm', 'watchStorm', 'deleteTree', 'largeZnodes', 'holdConnections', 'growTree', 'publish'])
     .default('retryStorm'),
   /** The subtree that the clients use; `deleteTree` deletes it. */
@@ -53,7 +52,7 @@ export const loadFault = z.object({
   clients: z.number().int().min(1).max(200).default(20),
   perSecond: z.number().int().min(1).max(100_000).default(2_000),
   /** Raises the rate until most responses are late, because capacity differs between machines. */
-  grows: z.boolean().default(false),
+  rampUp: z.boolean().default(false),
   /** A feature flag znode. The load runs only while its data is `on`; otherwise `publish` writes 1 KB. */
   flag: z.string().startsWith('/').nullable().default(null),
   /** The data size that `largeZnodes`, `growTree` and `publish` write. Only `publish` may exceed 1 MB. */
@@ -63,38 +62,38 @@ export type LoadFault = z.infer<typeof loadFault>;
 
 export const fault = z.discriminatedUnion('kind', [
   /** SIGKILL, TerminateProcess. */
-  z.object({ kind: z.literal('kill') }),
+  z.strictObject({ kind: z.literal('kill') }),
   /** A clean shutdown. The member restarts after `restartAfterMs` or when healed. */
-  z.object({ kind: z.literal('stop'), restartAfterMs: milliseconds.nullable().default(null) }),
+  z.strictObject({ kind: z.literal('stop'), restartAfterMs: milliseconds.nullable().default(null) }),
   /** SIGSTOP. */
-  z.object({ kind: z.literal('pause') }),
+  z.strictObject({ kind: z.literal('pause') }),
   /** Consumes CPU time and memory in the member's process. */
-  z.object({
+  z.strictObject({
     kind: z.literal('starve'),
     cpuShare: z.number().min(0).lt(1).default(0.8),
     memoryBytes: z.number().int().nonnegative().default(0),
   }),
   /** Crashes the process when it next reaches `point`. */
-  z.object({ kind: z.literal('crashAt'), point: crashPoint.default('afterSave') }),
+  z.strictObject({ kind: z.literal('crashAt'), point: crashPoint.default('afterSave') }),
   /** Partitions the targets from all other members. */
-  z.object({ kind: z.literal('partition') }),
+  z.strictObject({ kind: z.literal('partition') }),
   /** Drops frames sent to or from the targets. */
-  z.object({
-    kind: z.literal(released.fault.oneWayPartition),
+  z.strictObject({
+    kind: z.literal('oneWayPartition'),
     direction: z.enum(['to', 'from']).default('to'),
     peers,
   }),
   /** Cuts only the links between the targets and `peers`. Null creates a ring of majorities. */
-  z.object({ kind: z.literal(released.fault.partialPartition), peers }),
+  z.strictObject({ kind: z.literal('partialPartition'), peers }),
   /** Delays frames. */
-  z.object({
+  z.strictObject({
     kind: z.literal('delayLinks'),
     delayMs: milliseconds.default(100),
     jitterMs: milliseconds.default(0),
     peers,
   }),
   /** Probabilities apply per frame. */
-  z.object({
+  z.strictObject({
     kind: z.literal('unreliableLinks'),
     loss: fraction.default(0.1),
     duplicate: fraction.default(0),
@@ -102,48 +101,48 @@ export const fault = z.discriminatedUnion('kind', [
     peers,
   }),
   /** Limits the bandwidth. */
-  z.object({
+  z.strictObject({
     kind: z.literal('throttleLinks'),
     bytesPerSecond: z.number().int().positive().default(10_000),
     peers,
   }),
   /** `reset` repeatedly resets connections; `halfOpen` keeps them open but delivers nothing. */
-  z.object({
+  z.strictObject({
     kind: z.literal('breakConnections'),
-    how: z.enum(['reset', 'halfOpen']).default('reset'),
+    mode: z.enum(['reset', 'halfOpen']).default('reset'),
     everyMs: milliseconds.min(50).default(500),
     peers,
   }),
   /** Affects the links between the targets and a fraction of their clients. */
-  z.object({
+  z.strictObject({
     kind: z.literal('clientLinks'),
-    how: z.enum(['cut', 'delay']).default('delay'),
+    mode: z.enum(['cut', 'delay']).default('delay'),
     delayMs: milliseconds.default(5_000),
     clients: fraction.default(0.5),
   }),
   /** Delays every durable write. */
-  z.object({ kind: z.literal('slowDisk'), delayMs: milliseconds.default(500) }),
+  z.strictObject({ kind: z.literal('slowDisk'), delayMs: milliseconds.default(500) }),
   /** `full` runs out of space after `freeBytes`; `failing` returns I/O errors. */
-  z.object({
+  z.strictObject({
     kind: z.literal('writeErrors'),
-    how: z.enum(['full', 'failing']).default('full'),
+    mode: z.enum(['full', 'failing']).default('full'),
     freeBytes: z.number().int().nonnegative().default(0),
   }),
   /** Simulates a write to the log that a power failure or a full disk has interrupted. */
-  z.object({
-    kind: z.literal(released.fault.tornWrite),
-    how: z
+  z.strictObject({
+    kind: z.literal('tornWrite'),
+    mode: z
       .enum(['lastRecord', 'logHeader'])
       .default('lastRecord')
       .describe('`lastRecord`: the last transaction is incomplete; `logHeader`: a new log lacks its header.'),
-    leave,
+    stateAfter,
   }),
   /**
    * Flips bits in a file while the member is stopped. `currentEpoch` lowers that file below the epoch of the
    * last zxid, and `acceptedEpoch` lowers that file below `currentEpoch`. `recordLength` makes the length of one record
    * in a transaction log negative.
    */
-  z.object({
+  z.strictObject({
     kind: z.literal('flipBits'),
     part: z
       .enum([
@@ -157,30 +156,30 @@ export const fault = z.discriminatedUnion('kind', [
       ])
       .default('log'),
     bytes: z.number().int().min(1).max(1_000).default(1),
-    leave,
+    stateAfter,
   }),
   /** fsync succeeds without persisting data. Power fails after `powerCutAfterMs`, unless null. */
-  z.object({
-    kind: z.literal(released.fault.ignoreFsync),
+  z.strictObject({
+    kind: z.literal('ignoreFsync'),
     powerCutAfterMs: milliseconds.nullable().default(2_000),
-    leave,
+    stateAfter,
   }),
   /** Deletes a stopped member's files, and keeps a copy for healing. `database` keeps `myid`. */
-  z.object({
+  z.strictObject({
     kind: z.literal('deleteFiles'),
-    what: z.enum(['directory', 'snapshots', 'newestLog', 'database']).default('directory'),
-    leave,
+    files: z.enum(['directory', 'snapshots', 'newestLog', 'database']).default('directory'),
+    stateAfter,
   }),
   /** Shifts the wall clock by `offsetMs` and runs it at `rate`; 0 freezes it. */
-  z.object({
+  z.strictObject({
     kind: z.literal('skewClock'),
     offsetMs: z.number().int().default(3_600_000),
     rate: z.number().min(0).max(100).default(1),
   }),
   /** Restarts the member with an incorrect configuration. */
-  z.object({
+  z.strictObject({
     kind: z.literal('misconfigure'),
-    what: z
+    setting: z
       .enum([
         'peerAddresses',
         'ownAddress',
@@ -211,26 +210,26 @@ export const fault = z.discriminatedUnion('kind', [
       .nullable()
       .default(null),
   }),
-  /** `unreachable` adds a voter at an unused address; `twice` adds an existing member again. */
-  z.object({
-    kind: z.literal(released.fault.addInvalidMember),
-    how: z.enum(['unreachable', released.invalidMember.duplicate]).default('unreachable'),
+  /** `unreachable` adds a voter at an unused address; `duplicate` adds an existing member again. */
+  z.strictObject({
+    kind: z.literal('addInvalidMember'),
+    mode: z.enum(['unreachable', 'duplicate']).default('unreachable'),
   }),
   /** Starts a process on a removed member's data directory. The target is its former id. */
-  z.object({ kind: z.literal(released.fault.startRemovedMember) }),
+  z.strictObject({ kind: z.literal('startRemovedMember') }),
   /** `stall` stops applying entries until the process exits; `skip` drops the next znode writes. */
-  z.object({
-    kind: z.literal(released.fault.disruptApply),
-    how: z.enum(['stall', 'skip']).default('stall'),
+  z.strictObject({
+    kind: z.literal('disruptApply'),
+    mode: z.enum(['stall', 'skip']).default('stall'),
     entries: z.number().int().min(1).max(1_000).default(1),
     /** The subtree whose writes are skipped. */
     path: z.string().startsWith('/').default('/'),
   }),
   loadFault,
   /** Affects one client on every member. The target names the client. `path` restricts `loseReply` to a subtree. */
-  z.object({
+  z.strictObject({
     kind: z.literal('client'),
-    how: z.enum(['disconnect', 'cut', 'expire', 'loseReply']).default('disconnect'),
+    mode: z.enum(['disconnect', 'cut', 'expire', 'loseReply']).default('disconnect'),
     path: znodePath.default('/'),
   }),
 ]);
@@ -301,15 +300,7 @@ export const loadClientPattern = /^(?:0x[\da-fA-F]{1,16}|\/.+)$/;
  * category, so the operator need not know what was injected. `removedMembers` stops removed members.
  */
 export const componentRepair = z.object({
-  what: z.enum([
-    'links',
-    'clientLinks',
-    'disk',
-    'clock',
-    'configuration',
-    'load',
-    released.component.removedMembers,
-  ]),
+  component: z.enum(['links', 'clientLinks', 'disk', 'clock', 'configuration', 'load', 'removedMembers']),
   /** Null repairs all members. */
   member: member.nullable().default(null),
   client: z
@@ -326,7 +317,7 @@ export type ComponentRepair = z.infer<typeof componentRepair>;
 /** A possibly unsafe manual change to a stopped member's files. Available only in drills. */
 export const directoryAction = z.object({
   member,
-  act: z.enum(['archive', 'delete', 'copyFrom', 'deleteNewestLog', 'truncateLog', 'deleteSnapshots']),
+  operation: z.enum(['archive', 'delete', 'copyFrom', 'deleteNewestLog', 'truncateLog', 'deleteSnapshots']),
   /** The source member for `copyFrom`. */
   from: member.nullable().default(null),
 });
@@ -339,13 +330,13 @@ export const safeguards = z.object({
   /** `off`: a member with mid-log corruption refuses to start instead of repairing from its peers. */
   logRepair: z.enum(['on', 'off']).default('on'),
   /** `off`: a log that lacks acknowledged entries is accepted. */
-  lostTails: z.enum(['on', 'off']).default('on'),
+  truncatedLogs: z.enum(['on', 'off']).default('on'),
   /** `off`: a diverged member continues to serve clients. */
   divergence: z.enum(['on', 'off']).default('on'),
   /** `off`: a restored ensemble reuses the zxid epoch of its backup. */
   epochBump: z.enum(['on', 'off']).default('on'),
   /** `off`: a removed member is not notified of its removal. */
-  givenUpSeats: z.enum(['on', 'off']).default('on'),
+  removedMembers: z.enum(['on', 'off']).default('on'),
 });
 export type Safeguards = z.infer<typeof safeguards>;
 

@@ -4,7 +4,6 @@ import { unreachable } from '#base/assert.ts';
 import { shellQuote } from '#base/command-text.ts';
 import { type DisplayText, joinText } from '#i18n/message.ts';
 import { adviceMessages } from '#i18n/messages/advice.en.ts';
-import { standardName, valueAliases } from '../aliases.ts';
 import type { ComponentRepair } from '../faults/faults.ts';
 
 export type FindingAction =
@@ -16,7 +15,11 @@ export type FindingAction =
   | { readonly kind: 'enablePreVote' | 'addVoter' | 'finishChange' }
   | { readonly kind: 'recover' | 'rebuild' | 'restoreBackup' | 'restoreZnodes' }
   /** Removes the injected faults of one component. */
-  | { readonly kind: 'repair'; readonly what: ComponentRepair['what']; readonly member: number | null }
+  | {
+      readonly kind: 'repair';
+      readonly component: ComponentRepair['component'];
+      readonly member: number | null;
+    }
   /** Sends the current member addresses to the workload's clients. */
   | { readonly kind: 'refreshClients' }
   | { readonly kind: 'viewLog'; readonly member: number; readonly index: number | null }
@@ -78,9 +81,7 @@ export function commandsFor(action: FindingAction): readonly string[] {
     case 'restoreZnodes':
       return ['log N', 'backup restore --path PATH --before ZXID --dry-run'];
     case 'repair':
-      return [
-        `fault repair ${standardName(valueAliases.component, action.what)} ${action.member ?? ''}`.trimEnd(),
-      ];
+      return [`fault repair ${action.component} ${action.member ?? ''}`.trimEnd()];
     case 'refreshClients':
       return ['workload refresh'];
     case 'viewLog':

@@ -25,7 +25,7 @@ const missing = (member: number): HealthReason => ({
   kind: 'directoryRefused',
   member,
   problem: 'missing',
-  words: null,
+  lastOutput: null,
 });
 
 describe('the text and advice of findings', () => {
@@ -81,7 +81,7 @@ describe('the remedy for a one-way cut', () => {
 
   it('suspects no address if the cuts at a member have different directions', () => {
     expect(remedyFor(cut(1, 2), ensemble([cut(1, 2), cut(2, 3)])).actions).toEqual([
-      { kind: 'repair', what: 'links', member: null },
+      { kind: 'repair', component: 'links', member: null },
     ]);
   });
 });
@@ -93,7 +93,7 @@ describe('the actions of a finding', () => {
   });
 
   it('start a member with or without a quorum', () => {
-    const down: HealthReason = { kind: 'memberDown', member: 3, state: 'crashed', words: null };
+    const down: HealthReason = { kind: 'memberDown', member: 3, state: 'crashed', lastOutput: null };
     for (const level of ['degraded', 'noQuorum'] as const)
       expect(remedyFor(down, ensemble([down], { level })).actions).toEqual([{ kind: 'start', member: 3 }]);
   });
@@ -106,9 +106,14 @@ describe('the actions of a finding', () => {
   });
 
   it.each(engineNames)('keep the data of a misconfigured member on %s', (engine) => {
-    const foreign: HealthReason = { kind: 'directoryRefused', member: 2, problem: 'foreign', words: null };
+    const foreign: HealthReason = {
+      kind: 'directoryRefused',
+      member: 2,
+      problem: 'foreign',
+      lastOutput: null,
+    };
     expect(remedyFor(foreign, ensemble([foreign, missing(1)], { engine })).actions).toEqual([
-      { kind: 'repair', what: 'configuration', member: 2 },
+      { kind: 'repair', component: 'configuration', member: 2 },
     ]);
   });
 

@@ -5,7 +5,6 @@
 
 import { durationText } from '#base/duration-text.ts';
 import { majorityOf } from '#base/majority.ts';
-import { released } from '#base/released-names.ts';
 import { type DisplayText, joinText, termText } from '#i18n/message.ts';
 import { adviceMessages } from '#i18n/messages/advice.en.ts';
 import { healthMessages } from '#i18n/messages/health.en.ts';
@@ -47,8 +46,8 @@ interface Row<Finding> extends Wording<Finding>, Partial<Record<EngineName, Part
 
 const advise = (advice: DisplayText, ...actions: readonly FindingAction[]): Remedy => ({ advice, actions });
 
-function repair(what: ComponentRepair['what'], member: number | null = null): FindingAction {
-  return { kind: 'repair', what, member };
+function repair(component: ComponentRepair['component'], member: number | null = null): FindingAction {
+  return { kind: 'repair', component, member };
 }
 
 const positions: Readonly<Record<EngineName, (index: number) => DisplayText>> = {
@@ -202,7 +201,9 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
         ? healthMessages.memberCrashed({ member })
         : healthMessages.memberDown({ member, state: termText(state) }),
     remedy: startMember,
-    zookeeper: { remedy: (finding) => (finding.words === null ? startMember(finding) : fixCrash(finding)) },
+    zookeeper: {
+      remedy: (finding) => (finding.lastOutput === null ? startMember(finding) : fixCrash(finding)),
+    },
   },
   memberPaused: {
     impact: 'members',
@@ -210,7 +211,7 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
     text: ({ member }) => healthMessages.memberPaused({ member }),
     remedy: ({ member }) => advise(adviceMessages.resume, { kind: 'resume', member }),
   },
-  [released.finding.memberUnresponsive]: {
+  memberUnresponsive: {
     impact: 'members',
     text: ({ member, silentMs, isLeader, wasLeader }) =>
       healthMessages[
@@ -239,7 +240,7 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
     remedy: ({ member }) =>
       advise(adviceMessages.restart, { kind: 'restart', member }, { kind: 'viewLog', member, index: null }),
   },
-  [released.finding.diskError]: {
+  diskError: {
     impact: 'members',
     hasOwnEvent: true,
     text: ({ member, disk }) =>
@@ -270,10 +271,10 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
       advise(adviceMessages.checkSlowDisk, ...transferFrom(member, ensemble), repair('disk', member)),
     zookeeper: { remedy: ({ member }) => advise(adviceMessages.moveDataLogDir, repair('disk', member)) },
   },
-  [released.finding.linkDown]: {
+  linkDown: {
     impact: 'members',
     text: ({ members, silentMs }) =>
-      healthMessages.linkDead({ members: joinText(members, ' and '), duration: durationText(silentMs) }),
+      healthMessages.linkDown({ members: joinText(members, ' and '), duration: durationText(silentMs) }),
     ...linkRemedies,
   },
   linkCut: {
@@ -327,7 +328,7 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
     text: ({ member }) => healthMessages.memberRepairing({ member }),
     remedy: () => advise(adviceMessages.awaitCatchUp),
   },
-  [released.finding.clockSkew]: {
+  clockSkew: {
     impact: 'members',
     text: ({ member, offsetMs }) =>
       offsetMs > 0
@@ -342,11 +343,11 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
       advise(adviceMessages.startOrRemove, ...withQuorum(ensemble, { kind: 'remove', member })),
     zookeeper: { remedy: () => advise(adviceMessages.checkServerLists) },
   },
-  [released.finding.removedMemberRunning]: {
+  removedMemberRunning: {
     impact: 'members',
     text: ({ member, heardBy }) => healthMessages.removedMemberRunning({ member, peers: heardBy.join(', ') }),
     remedy: () =>
-      advise(adviceMessages.stopRemovedMember, repair(released.component.removedMembers), {
+      advise(adviceMessages.stopRemovedMember, repair('removedMembers'), {
         kind: 'refreshClients',
       }),
   },
@@ -368,7 +369,7 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
       healthMessages.sessionsExpiring({ expired, duration: durationText(withinMs), remaining: left }),
     remedy: () => advise(adviceMessages.checkClients, { kind: 'viewSessions' }, repair('clientLinks')),
   },
-  [released.finding.znodesDeleted]: {
+  znodesDeleted: {
     impact: 'clients',
     text: ({ before, left }) => healthMessages.massDeletion({ deleted: before - left, total: before }),
     remedy: () => advise(adviceMessages.restoreZnodes, { kind: 'restoreZnodes' }),
@@ -379,7 +380,7 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
     remedy: (_, ensemble) => advise(adviceMessages.addVoter, ...withQuorum(ensemble, { kind: 'addVoter' })),
     zookeeper: { remedy: () => advise(adviceMessages.checkServerLists) },
   },
-  [released.finding.learnerNotPromoted]: {
+  learnerNotPromoted: {
     impact: 'nothing',
     text: ({ member }) => healthMessages.learnerNotPromoted({ member }),
     remedy: ({ member }, ensemble) =>
@@ -493,7 +494,7 @@ export function remedyFor(finding: HealthReason, ensemble: RemedyContext): Remed
 
 /** Without an engine, it is the page that applies to every local ensemble. */
 export function runbookPageOf(finding: HealthReason, engine?: EngineName): PageName {
-  return finding.kind === released.finding.diskError && finding.disk === 'failing'
+  return finding.kind === 'diskError' && finding.disk === 'failing'
     ? 'failing-disk'
     : localPageOf(finding.kind, engine);
 }

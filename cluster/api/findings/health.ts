@@ -3,7 +3,6 @@
  * `findings.ts` has the text, advice and runbook page of each kind.
  */
 import { z } from 'zod';
-import { released } from '#base/released-names.ts';
 import { displayText } from '../display-text.ts';
 
 const member = z.number();
@@ -33,15 +32,15 @@ export const healthReason = z.discriminatedUnion('kind', [
     kind: z.literal('memberDown'),
     member,
     state: z.enum(['stopped', 'starting', 'stopping', 'crashed']),
-    /** The member's last output: the fatal error that it reported, if any. `words` is the released name, also below. */
-    words: displayText.nullable(),
+    /** The member's last output: the fatal error that it reported, if any. */
+    lastOutput: displayText.nullable(),
   }),
   z.object({
     kind: z.literal('crashLoop'),
     member,
     crashes: z.number(),
     withinMs: z.number(),
-    words: displayText.nullable(),
+    lastOutput: displayText.nullable(),
   }),
   /**
    * The member cannot start on its data directory. `elsewhere`: the configured path is wrong. `foreign`: the
@@ -52,11 +51,11 @@ export const healthReason = z.discriminatedUnion('kind', [
     member,
     problem: z.enum(['missing', 'elsewhere', 'damaged', 'foreign', 'outdated', 'givenUp']),
     configured: misplacedDirectory.optional(),
-    words: displayText.nullable(),
+    lastOutput: displayText.nullable(),
   }),
   z.object({ kind: z.literal('memberPaused'), member }),
   z.object({
-    kind: z.literal(released.finding.memberUnresponsive),
+    kind: z.literal('memberUnresponsive'),
     member,
     silentMs: z.number(),
     /** True if the unresponsive member is the leader and other members still follow it. */
@@ -81,7 +80,7 @@ export const healthReason = z.discriminatedUnion('kind', [
   /** A one-way failure: `to` receives nothing from `from`. */
   z.object({ kind: z.literal('linkCut'), from: member, to: member, silentMs: z.number() }),
   /** A failure in both directions. */
-  z.object({ kind: z.literal(released.finding.linkDown), members: z.array(member), silentMs: z.number() }),
+  z.object({ kind: z.literal('linkDown'), members: z.array(member), silentMs: z.number() }),
   z.object({
     kind: z.literal('linkSlow'),
     members: z.array(member),
@@ -94,7 +93,7 @@ export const healthReason = z.discriminatedUnion('kind', [
   /** Each group contains members that can reach each other. */
   z.object({ kind: z.literal('partitioned'), groups: z.array(z.array(member)) }),
 
-  z.object({ kind: z.literal(released.finding.diskError), member, disk: z.enum(['full', 'failing']) }),
+  z.object({ kind: z.literal('diskError'), member, disk: z.enum(['full', 'failing']) }),
   z.object({
     kind: z.literal('slowDisk'),
     member,
@@ -111,12 +110,12 @@ export const healthReason = z.discriminatedUnion('kind', [
   /** Removed by a forced recovery and not yet replaced. */
   z.object({ kind: z.literal('memberLost'), member }),
   /** `offsetMs` is positive if the member's clock is ahead. */
-  z.object({ kind: z.literal(released.finding.clockSkew), member, offsetMs: z.number() }),
+  z.object({ kind: z.literal('clockSkew'), member, offsetMs: z.number() }),
 
   /** A configured voter that has no process but still counts toward the quorum size. */
   z.object({ kind: z.literal('voterUnknown'), member, voters: z.number() }),
   /** A removed member is still running and has contacted the members in `heardBy`. */
-  z.object({ kind: z.literal(released.finding.removedMemberRunning), member, heardBy: z.array(member) }),
+  z.object({ kind: z.literal('removedMemberRunning'), member, heardBy: z.array(member) }),
   /** An incomplete membership change is waiting for the operator. */
   z.object({ kind: z.literal('changeUnfinished'), change: z.string(), member }),
 
@@ -137,12 +136,12 @@ export const healthReason = z.discriminatedUnion('kind', [
   }),
 
   /** Many persistent znodes were deleted within seconds. */
-  z.object({ kind: z.literal(released.finding.znodesDeleted), before: z.number(), left: z.number() }),
+  z.object({ kind: z.literal('znodesDeleted'), before: z.number(), left: z.number() }),
 
   /** An even number of voters tolerates no more failures than one voter fewer. */
   z.object({ kind: z.literal('evenVoters'), voters: z.number() }),
   /** A learner has not been promoted for some time. */
-  z.object({ kind: z.literal(released.finding.learnerNotPromoted), member }),
+  z.object({ kind: z.literal('learnerNotPromoted'), member }),
   /** Changed settings take effect at the member's next start. */
   z.object({ kind: z.literal('restartPending'), member, settings: z.array(z.string()) }),
 ]);

@@ -1,6 +1,5 @@
 /** The catalogue of the problems that the local, remote and log doctors report, with the runbook page on each engine. */
 
-import { released } from '#base/released-names.ts';
 import type { EngineName } from '../engine/engines.ts';
 import { type OutageCause, pageOfCause } from '../outage/outage-causes.ts';
 import type { PageName } from '../runbook/runbook.ts';
@@ -37,29 +36,29 @@ const problems = {
   clientsRefused: noSession,
   memberDown,
   crashLoop: { ...memberDown, page: 'crash-loop' },
-  [released.finding.memberUnresponsive]: { ...memberDown, page: 'silent-member' },
+  memberUnresponsive: { ...memberDown, page: 'silent-member' },
   memberNotServing: { ...memberDown, page: 'lagging-member' },
   memberPaused: { page: 'silent-member' },
   directoryRefused: { page: 'refused-directory' },
   memberLost: { page: 'lost-member', zookeeper: 'zookeeper-resync' },
   applyStalled: { page: 'stalled-member' },
-  [released.finding.diskError]: { page: 'full-disk', cause: 'diskFull' },
+  diskError: { page: 'full-disk', cause: 'diskFull' },
   slowDisk: { page: 'slow-disk', cause: 'diskSlow' },
-  [released.finding.linkDown]: brokenLink,
+  linkDown: brokenLink,
   linkCut: brokenLink,
   linkLossy: { page: 'slow-link' },
   linkSlow: { page: 'slow-link' },
   starved: { page: 'starved-member' },
   memberLagging: { page: 'lagging-member', zookeeper: 'zookeeper-overload' },
   memberRepairing: { page: 'damaged-log' },
-  [released.finding.clockSkew]: { page: 'wrong-clock' },
-  [released.finding.removedMemberRunning]: { page: 'removed-member' },
+  clockSkew: { page: 'wrong-clock' },
+  removedMemberRunning: { page: 'removed-member' },
   changeUnfinished: { page: 'unfinished-change' },
   overload: { page: 'overload', zookeeper: 'zookeeper-overload' },
   sessionsExpiring: { page: 'expiring-sessions', cause: 'sessionExpired' },
-  [released.finding.znodesDeleted]: { page: 'deleted-data' },
+  znodesDeleted: { page: 'deleted-data' },
   evenVoters: { page: 'membership' },
-  [released.finding.learnerNotPromoted]: { page: 'membership' },
+  learnerNotPromoted: { page: 'membership' },
   restartPending: { page: 'rolling-restart' },
 } as const satisfies Readonly<Record<string, Problem>>;
 

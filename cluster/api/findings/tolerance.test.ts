@@ -3,7 +3,7 @@ import type { HealthReason } from './health.ts';
 import { toleranceOf } from './tolerance.ts';
 
 const deadLink = (a: number, b: number): HealthReason => ({
-  kind: 'linkDead',
+  kind: 'linkDown',
   members: [a, b],
   silentMs: 5_000,
 });

@@ -1,6 +1,5 @@
 /** Computes how many arbitrary member failures an ensemble can tolerate. */
 
-import { released } from '#base/released-names.ts';
 import type { HealthReason } from './health.ts';
 
 interface QuorumState {
@@ -13,7 +12,7 @@ interface QuorumState {
 /** Returns -1 if there is already no quorum. */
 export function toleranceOf({ working, needed, reasons }: QuorumState): number {
   const broken = reasons.flatMap((reason) => {
-    if (reason.kind === released.finding.linkDown) return [reason.members];
+    if (reason.kind === 'linkDown') return [reason.members];
     return reason.kind === 'linkCut' ? [[reason.from, reason.to]] : [];
   });
   if (broken.length === 0) return Math.max(-1, working.length - needed);
@@ -33,7 +32,5 @@ export function toleranceOf({ working, needed, reasons }: QuorumState): number {
 
 /** While members follow a leader that does not respond, there is no evidence that a write can commit. */
 export function hasSilentLeader(reasons: readonly HealthReason[]): boolean {
-  return reasons.some(
-    (reason) => reason.kind === released.finding.memberUnresponsive && reason.isLeader === true,
-  );
+  return reasons.some((reason) => reason.kind === 'memberUnresponsive' && reason.isLeader === true);
 }

@@ -199,13 +199,13 @@ export const recordedFailure = failureAccount.extend({ diagram });
 export type RecordedFailure = z.infer<typeof recordedFailure>;
 
 export const accountCommands = {
-  'explanation.list': {
+  'account.list': {
     description: 'Explains the latest failures of this ensemble, or of a finished drill run, oldest first.',
     access: 'read',
     input: z.object({ run: recordedRun }),
     output: z.array(failureAccount).readonly(),
   },
-  'explanation.read': {
+  'account.read': {
     description:
       'Returns one failure, all, or the latest and those with a loss, with up to `count` clients each.',
     access: 'read',
@@ -216,7 +216,7 @@ export const accountCommands = {
     }),
     output: z.array(failureAccount).readonly(),
   },
-  'explanation.check': {
+  'account.check': {
     description: 'Checks whether the ensemble and the applications in a subtree have recovered.',
     access: 'read',
     input: z.object({ path: znodePath }),
@@ -241,14 +241,14 @@ export const accountCommands = {
     input: z.object({}),
     output: z.null(),
   },
-  'explanation.dismiss': {
+  'account.dismiss': {
     description: 'Dismisses the losses of a failure.',
     access: 'write',
     drill: { isScored: false },
     input: z.object({ id: z.number().int() }),
     output: z.null(),
   },
-  'explanation.show': {
+  'account.show': {
     description: 'Returns a failure with its recorded messages, or null if it is no longer kept.',
     access: 'read',
     input: z.object({ run: recordedRun, id: z.number().int() }),

@@ -1,4 +1,4 @@
-/** The schema of an event. The view that sends them has the released name `timeline`. */
+/** The schema of an event. */
 
 import { z } from 'zod';
 import { displayText } from '../display-text.ts';

@@ -21,7 +21,7 @@ function expectReadable(text: DisplayText): void {
 
 describe('the text of events', () => {
   const facts = {
-    fault: 'cutOneWay',
+    fault: 'oneWayPartition',
     struck: '2',
     level: 'noQuorum',
     settings: 'preVote, clients.readOnlyMode',
@@ -39,8 +39,8 @@ describe('the text of events', () => {
 
   it('includes the finding of an alert or an escalation', () => {
     for (const finding of sampleFindings) {
-      expectReadable(eventText({ kind: 'troubleFound', member: null, facts: {}, finding }, 'raft'));
-      expectReadable(eventText({ kind: 'autopilotNeedsPerson', member: null, facts: {}, finding }, 'raft'));
+      expectReadable(eventText({ kind: 'alertRaised', member: null, facts: {}, finding }, 'raft'));
+      expectReadable(eventText({ kind: 'autopilotEscalated', member: null, facts: {}, finding }, 'raft'));
     }
   });
 
@@ -48,7 +48,7 @@ describe('the text of events', () => {
     const changed = (settings: string) =>
       String(eventText({ kind: 'settingsChanged', member: null, facts: { settings } }, 'raft'));
     expect(changed('autopilot off')).toBe('settings changed: autopilot off');
-    expect(changed('autopilot leaveSickDisk')).toBe('settings changed: autopilot on for: Avoid slow disks');
+    expect(changed('autopilot drainSlowDisk')).toBe('settings changed: autopilot on for: Avoid slow disks');
   });
 });
 

@@ -1,6 +1,5 @@
 /** The table of events: the text and the classification of each kind. */
 
-import { released } from '#base/released-names.ts';
 import { type DisplayText, isDisplayText, termText } from '#i18n/message.ts';
 import { eventsMessages as messages } from '#i18n/messages/events.en.ts';
 import type { EngineName } from '../engine/engines.ts';
@@ -107,20 +106,20 @@ const events = {
   healed: { text: () => messages.healed, chart: 'other' },
   faultInjected: { text: ({ facts }) => messages.faultInjected(faultParameters(facts)), chart: 'other' },
   faultHealed: { text: ({ facts }) => messages.faultHealed(faultParameters(facts)), chart: 'other' },
-  [released.event.healFailed]: { text: ({ facts }) => messages.healFailed(faultParameters(facts)) },
+  healFailed: { text: ({ facts }) => messages.healFailed(faultParameters(facts)) },
   faultsCleared: { text: () => messages.faultsCleared, chart: 'other' },
   healthChanged: { text: healthText, isPublic: true },
   znodeCreated: { text: () => messages.znodeCreated, isPublic: true },
   znodeChanged: { text: () => messages.znodeChanged, isPublic: true },
   znodeDeleted: { text: () => messages.znodeDeleted, isPublic: true },
-  [released.event.logTruncated]: { text: ofMember(messages.tornWriteTruncated), source: 'member' },
+  logTruncated: { text: ofMember(messages.tornWriteTruncated), source: 'member' },
   membershipChanged: {
     text: ofMember(messages.membershipChanged),
     source: 'member',
     isPublic: true,
     isRedundant: true,
   },
-  [released.event.changeStarted]: {
+  changeStarted: {
     text: ofMember(messages.changeStarted),
     isPublic: true,
     chart: 'instant',
@@ -135,7 +134,7 @@ const events = {
   changeInterrupted: { text: ofMember(messages.changeInterrupted), isPublic: true },
   changeAbandoned: { text: ofMember(messages.changeAborted), isPublic: true },
   directoryChanged: { text: ofMember(messages.directoryChanged), isPublic: true },
-  [released.event.recoveryStarted]: {
+  recoveryStarted: {
     text: ofMember(messages.recoveryStarted),
     isPublic: true,
     chart: 'instant',
@@ -146,16 +145,16 @@ const events = {
   },
   recoveryFinished: { text: ofMember(messages.recoveryFinished), isPublic: true, chart: 'instant' },
   recoveryFailed: { text: ofMember(messages.recoveryFailed), isPublic: true },
-  [released.event.rebuildStarted]: { text: () => messages.rebuildStarted, isPublic: true },
-  [released.event.rebuildFinished]: { text: () => messages.rebuildFinished, isPublic: true },
-  [released.event.rebuildFailed]: { text: () => messages.rebuildFailed, isPublic: true },
+  rebuildStarted: { text: () => messages.rebuildStarted, isPublic: true },
+  rebuildFinished: { text: () => messages.rebuildFinished, isPublic: true },
+  rebuildFailed: { text: () => messages.rebuildFailed, isPublic: true },
   leadershipTransferred: {
     text: ofMember(messages.leadershipTransferred),
     source: 'member',
     isPublic: true,
     chart: 'instant',
   },
-  [released.event.transferAborted]: {
+  transferAborted: {
     text: ofMember(messages.transferAborted),
     source: 'member',
     isPublic: true,
@@ -211,8 +210,8 @@ const events = {
     text: ({ facts: { sessions, client } }) =>
       messages.sessionsExpired({ count: Number(sessions ?? 0), client: isDisplayText(client) ? client : '' }),
   },
-  alertRaised: { text: () => messages.alertRaised, isPublic: true, isRedundant: true },
-  alertResolved: { text: () => messages.alertResolved, isPublic: true, isRedundant: true },
+  drillAlertRaised: { text: () => messages.alertRaised, isPublic: true, isRedundant: true },
+  drillAlertResolved: { text: () => messages.alertResolved, isPublic: true, isRedundant: true },
   applicationProcessChanged: {
     text: ({ facts }) =>
       messages.applicationProcess({
@@ -223,13 +222,13 @@ const events = {
   applicationActiveChanged: {
     text: ({ facts }) => activeProcessText(facts['application'], facts['process']),
   },
-  [released.event.alertRaised]: {
+  alertRaised: {
     text: ({ finding }, engine) =>
       finding === undefined ? messages.alertRaised : findingText(finding, engine),
   },
-  [released.event.internalError]: { text: () => messages.internalError, isPublic: true },
+  internalError: { text: () => messages.internalError, isPublic: true },
   autopilotActed: { text: ({ member, facts }) => autopilotActionText(facts['act'], member) },
-  [released.event.autopilotEscalated]: {
+  autopilotEscalated: {
     text: ({ finding }, engine) =>
       finding === undefined
         ? messages.needsOperator

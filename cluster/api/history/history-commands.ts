@@ -60,7 +60,7 @@ export const historyCommands = {
     description: 'Returns the log index of a transaction or a time; null if it is not in the log.',
     access: 'read',
     drill: { isScriptable: true },
-    input: z.object({ member: member.nullable().default(null), place: logLocator }),
+    input: z.object({ member: member.nullable().default(null), position: logLocator }),
     output: z.object({ member: z.number(), index: z.number().nullable() }),
   },
 } as const;

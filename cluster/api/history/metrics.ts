@@ -1,6 +1,5 @@
 /** Schemas for member and workload time series. */
 import { z } from 'zod';
-import { released } from '#base/released-names.ts';
 import { ensembleEvent } from './ensemble-event.ts';
 
 /** Durations are in milliseconds, sizes in bytes, and rates per second. */
@@ -41,7 +40,7 @@ export const clientMetrics = [
   'clientWrites',
   'clientReads',
   /** Operations that failed or have no known outcome. */
-  released.metric.clientFailures,
+  'clientFailures',
   'clientWriteP50',
   'clientWriteP99',
   'clientWriteP999',

@@ -1,5 +1,4 @@
 /** The causes of a ZooKeeper outage that Muster recognizes in logs and other files. */
-import { released } from '#base/released-names.ts';
 
 export const outageCauses = [
   'deletedFiles',
@@ -11,8 +10,8 @@ export const outageCauses = [
   'duplicateId',
   'invalidConfiguration',
   'emptyTransactionLog',
-  released.cause.corruptLog,
-  released.cause.corruptSnapshot,
+  'corruptLog',
+  'corruptSnapshot',
   'missingSnapshot',
   'inconsistentEpochs',
   'incompatibleClient',

@@ -1,6 +1,5 @@
 /** The fixes for each cause of an outage. The diagnosis selects one, and the cause's runbook page lists them all. */
 
-import { released } from '#base/released-names.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { fixMessages } from '#i18n/messages/fix.en.ts';
 import type { OutageCause } from './outage-causes.ts';
@@ -224,12 +223,12 @@ export const outageFixes: Readonly<Record<OutageCause, readonly Fix[]>> = {
     { name: 'invalidConfiguration' },
   ],
   emptyTransactionLog: [{ name: 'emptyTransactionLog' }],
-  [released.cause.corruptLog]: [
+  corruptLog: [
     { name: 'damagedWhileServing' },
     { name: 'logGap' },
-    { name: released.cause.corruptLog, others: ['orDisposable'] },
+    { name: 'corruptLog', others: ['orDisposable'] },
   ],
-  [released.cause.corruptSnapshot]: [{ name: released.cause.corruptSnapshot, others: ['orDisposable'] }],
+  corruptSnapshot: [{ name: 'corruptSnapshot', others: ['orDisposable'] }],
   missingSnapshot: [
     { name: 'upgradeWithoutSnapshot' },
     { name: 'missingSnapshot', others: ['orResynchronize', 'orDisposable'] },

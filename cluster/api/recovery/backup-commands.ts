@@ -1,7 +1,6 @@
 /** API commands for backups, export and import. */
 
 import { z } from 'zod';
-import { released } from '#base/released-names.ts';
 import { displayText } from '../display-text.ts';
 import { terminalKey } from '../ensemble/terminal.ts';
 import { znodePath } from '../tree/znode.ts';
@@ -152,7 +151,7 @@ export const backupCommands = {
     access: 'read',
     timeoutMinutes: 20,
     input: z.object({ file: backupLocation, path: znodePath }),
-    output: znodeCommands[released.command.znodeGetAt].output,
+    output: znodeCommands['znode.getAt'].output,
   },
   'tree.import': {
     description: 'Imports a subtree from a file.',

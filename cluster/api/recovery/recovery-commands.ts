@@ -1,6 +1,5 @@
 /** API commands for manual recovery. */
 import { z } from 'zod';
-import { released } from '#base/released-names.ts';
 import { displayText } from '../display-text.ts';
 import { directoryAction } from '../faults/faults.ts';
 import { member } from '../member-id.ts';
@@ -27,7 +26,7 @@ const serverRecovery = copiesComparison.extend({
 });
 
 export const recoveryCommands = {
-  [released.command.recoveryInspect]: {
+  'recovery.inspect': {
     description: 'Reads every member’s data directory. Members may be running.',
     access: 'read',
     drill: { isScriptable: true },
@@ -43,7 +42,7 @@ export const recoveryCommands = {
     input: z.object({ survivor: member.nullable() }),
     output: recoveryPreview,
   },
-  [released.command.recoveryPlanRebuild]: {
+  'recovery.planRebuild': {
     description: 'Previews a rebuild of the ensemble from a backup.',
     access: 'read',
     drill: { isScriptable: true },
@@ -51,7 +50,7 @@ export const recoveryCommands = {
     input: rebuildSource,
     output: rebuildSummary,
   },
-  [released.command.recoveryRebuild]: {
+  'recovery.rebuild': {
     description: 'Rebuilds the ensemble from a backup, as planned, and waits for a leader.',
     access: 'write',
     drill: { isScriptable: true, changesServerFiles: true },
@@ -72,7 +71,7 @@ export const recoveryCommands = {
     input: z.object({ about: manualConfirmation.shape.about, given: z.boolean() }),
     output: z.null(),
   },
-  [released.command.directoryModify]: {
+  'directory.modify': {
     description: 'Changes a stopped member’s files, without safety checks. Only in drills.',
     access: 'write',
     drill: { isScriptable: true, changesServerFiles: true },

@@ -151,7 +151,7 @@ const scannedMember = z.object({
   member,
   /** The path of the data directory. */
   folder: z.string(),
-  standing: membershipStatus,
+  membership: membershipStatus,
   recordedIncarnation: z.string(),
   /** The process is running, so the log tail may appear incomplete. */
   runs: z.boolean(),
@@ -210,7 +210,7 @@ export const recoveryPlan = z.object({
   /** The members that the recovery removes. */
   givenUp: z.array(member),
   /** The number of permanently fenced incarnations, including earlier ones. */
-  seatsGivenUp: z.number(),
+  removedIncarnations: z.number(),
   /** A summary of the scan, `unseen` and `contradictions` for the CLI. */
   warnings: z.array(displayText),
   /** Members whose entries differ at the same index and term, which indicates corruption. */
@@ -241,8 +241,7 @@ const recoveryRefusal = z.object({
 export type RecoveryRefusal = z.infer<typeof recoveryRefusal>;
 
 export const recoveryPreview = z.object({
-  /** The released name of the scan. */
-  survey: recoveryScan,
+  scan: recoveryScan,
   /** Null if no survivor was chosen or the choice was rejected. */
   plan: recoveryPlan.nullable(),
   refusals: z.array(recoveryRefusal),

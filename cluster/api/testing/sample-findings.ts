@@ -9,14 +9,14 @@ export const sampleFindings: readonly HealthReason[] = [
   { kind: 'noLeader' },
   { kind: 'electionStorm', termsPerMinute: 30, term: 40 },
   ...(['stopped', 'starting', 'stopping', 'crashed'] as const).map(
-    (state) => ({ kind: 'memberDown', member, state, words: null }) as const,
+    (state) => ({ kind: 'memberDown', member, state, lastOutput: null }) as const,
   ),
-  { kind: 'crashLoop', member, crashes: 3, withinMs: 60_000, words: null },
+  { kind: 'crashLoop', member, crashes: 3, withinMs: 60_000, lastOutput: null },
   ...(['missing', 'elsewhere', 'damaged', 'foreign', 'outdated', 'givenUp'] as const).map(
-    (problem) => ({ kind: 'directoryRefused', member, problem, words: null }) as const,
+    (problem) => ({ kind: 'directoryRefused', member, problem, lastOutput: null }) as const,
   ),
   { kind: 'memberPaused', member },
-  { kind: 'memberSilent', member, silentMs: 3_000 },
+  { kind: 'memberUnresponsive', member, silentMs: 3_000 },
   { kind: 'memberNotServing', member },
   { kind: 'memberStandalone', member },
   { kind: 'clientsRefused', member, problem: '-' },
@@ -26,19 +26,19 @@ export const sampleFindings: readonly HealthReason[] = [
     kind: 'directoryRefused',
     member,
     problem: 'elsewhere',
-    words: null,
+    lastOutput: null,
     configured: { folder: '/a', file: '/b', line: 9 },
   },
   { kind: 'starved', member, loopLagMs: 900, othersMs: 1 },
   { kind: 'memberLagging', member, behind: 500 },
   { kind: 'applyStalled', member, applied: 7, behind: 500 },
   { kind: 'linkCut', from: 1, to: 2, silentMs: 3_000 },
-  { kind: 'linkDead', members, silentMs: 3_000 },
+  { kind: 'linkDown', members, silentMs: 3_000 },
   { kind: 'linkSlow', members, roundTripMs: 300, fastestMs: 1 },
   { kind: 'linkLossy', members, losses: 4 },
   { kind: 'partitioned', groups: [members, [3]] },
-  { kind: 'diskTrouble', member, disk: 'full' },
-  { kind: 'diskTrouble', member, disk: 'failing' },
+  { kind: 'diskError', member, disk: 'full' },
+  { kind: 'diskError', member, disk: 'failing' },
   { kind: 'slowDisk', member, fsyncP99Ms: 400, othersMs: null },
   { kind: 'slowDisk', member: 1, fsyncP99Ms: 400, othersMs: 2 },
   { kind: 'diverged', member, index: 7, majority: [] },
@@ -46,16 +46,16 @@ export const sampleFindings: readonly HealthReason[] = [
   { kind: 'memberRepairing', member },
   { kind: 'memberFenced', member, reason: '-' },
   { kind: 'memberLost', member },
-  { kind: 'clockOff', member, offsetMs: 9_000 },
-  { kind: 'clockOff', member, offsetMs: -9_000 },
+  { kind: 'clockSkew', member, offsetMs: 9_000 },
+  { kind: 'clockSkew', member, offsetMs: -9_000 },
   { kind: 'voterUnknown', member, voters: 4 },
-  { kind: 'removedKnocks', member: 3, heardBy: members },
+  { kind: 'removedMemberRunning', member: 3, heardBy: members },
   { kind: 'changeUnfinished', member, change: 'replace' },
   { kind: 'overload', member, waiting: 900, latencyP99Ms: 800, perSecond: 9_000, clients: [] },
   { kind: 'sessionsExpiring', expired: 5, withinMs: 30_000, left: 3 },
-  { kind: 'znodesGone', before: 900, left: 3 },
+  { kind: 'znodesDeleted', before: 900, left: 3 },
   { kind: 'evenVoters', voters: 4 },
-  { kind: 'learnerWaits', member },
+  { kind: 'learnerNotPromoted', member },
   { kind: 'restartPending', member, settings: ['preVote', 'clients.tlsPortBase'] },
 ];
 
@@ -65,7 +65,7 @@ const productNames =
 
 /** Returns the camelCase words and the missing parameters in an English text. */
 export function valueNames(text: string): readonly string[] {
-  return text.replace(productNames, '').match(/\b[a-z]+[A-Z]\w*|\b(undefined|null|NaN)\b|refound\w*/g) ?? [];
+  return text.replace(productNames, '').match(/\b[a-z]+[A-Z]\w*|\b(undefined|null|NaN)\b|rebuild\w*/g) ?? [];
 }
 
 /** Returns the English words in a Chinese text. */

@@ -57,7 +57,7 @@ export const treeBrowsingCommands = {
     input: searchRequest,
     output: operationId,
   },
-  'tree.survey': {
+  'tree.scan': {
     description: 'Previews a recursive delete.',
     access: 'read',
     timeoutMinutes: 10,

@@ -1,7 +1,6 @@
 /** API commands for ACLs, znode history and the console's authentication. */
 
 import { z } from 'zod';
-import { released } from '#base/released-names.ts';
 import { decimalId, encodedBytes } from '../bytes.ts';
 import { logOperation } from '../history/log.ts';
 import { singleWriteResult, undoOption } from './write-impact.ts';
@@ -29,7 +28,7 @@ export const pastChange = z.object({
   /** The data version after the change, or before a deletion. */
   version: z.number(),
   sizeBytes: z.number(),
-  /** Null after a deletion, or if the response size limit was reached; `znode.past` returns the data. */
+  /** Null after a deletion, or if the response size limit was reached; `znode.getAt` returns the data. */
   data: encodedBytes.nullable(),
 });
 export type PastChange = z.infer<typeof pastChange>;
@@ -84,7 +83,7 @@ export const znodeCommands = {
     input: z.object({ path: znodePath, count: z.number().int().min(1).max(historyChangesMax) }),
     output: znodeHistory,
   },
-  [released.command.znodeGetAt]: {
+  'znode.getAt': {
     description: 'Returns a znode’s data and ACL after a transaction; null if it did not exist.',
     access: 'read',
     drill: { isScriptable: true },

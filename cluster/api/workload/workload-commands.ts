@@ -18,7 +18,7 @@ export const workloadCommands = {
     access: 'write',
     drill: { isScriptable: true, isForbiddenToOperators: true },
     timeoutMinutes: 10,
-    input: z.object({ cuts: z.array(permittedRollback).max(100).default([]) }),
+    input: z.strictObject({ permittedLosses: z.array(permittedRollback).max(100).default([]) }),
     output: workloadVerdict,
   },
   'workload.refresh': {

@@ -4,7 +4,6 @@
  */
 
 import { z } from 'zod';
-import { released } from '#base/released-names.ts';
 import { displayText } from '../display-text.ts';
 import { gameDayMeasurements, leftoverReason } from '../remote/game-day.ts';
 import { applicationName, applicationVerdict, applicationView } from './applications.ts';
@@ -31,9 +30,7 @@ export const workloadRequest = z.object({
    * `members` follows membership changes. `first` keeps the initial list until `workload.refresh`, like a
    * static configuration file.
    */
-  serverList: z
-    .enum([released.serverList.dynamic, released.serverList.static])
-    .default(released.serverList.dynamic),
+  serverList: z.enum(['dynamic', 'static']).default('dynamic'),
   /** Null picks a random seed. */
   seed: z.string().max(100).nullable().default(null),
 });

@@ -30,7 +30,7 @@ export const emptyMember: MemberView = {
   adminPort: 0,
   dataFolder: '/data/1',
   logFile: '/data/1/member.log',
-  standing: 'voter',
+  membership: 'voter',
   process: { kind: 'up', pid: 1 },
   blocked: { to: [], from: [] },
   report: emptyReport,

@@ -84,7 +84,7 @@ const handlers = new Map([
   handle(recoveryJobs.checkRehearsal, checkRehearsalJob),
   handle(recoveryJobs.recover, recoverJob),
   handle(recoveryJobs.recoverServers, recoverServersJob),
-  handle(recoveryJobs.surveyServers, scanServersJob),
+  handle(recoveryJobs.scanServers, scanServersJob),
   handle(backupJobs.takeBackup, takeBackupJob),
   handle(backupJobs.verifyBackup, verifyBackupJob),
   handle(backupJobs.importServer, importServerJob),
@@ -100,7 +100,7 @@ const handlers = new Map([
   handle(backupJobs.exportTree, exportJob),
   handle(treeJobs.searchTree, searchJob),
   handle(treeJobs.measureTree, usageJob),
-  handle(treeJobs.surveyTree, scanJob),
+  handle(treeJobs.scanTree, scanJob),
   handle(treeJobs.deleteTrees, deleteJob),
 ]);
 

@@ -27,7 +27,7 @@ import {
 import { fitTable } from '../shared/table.ts';
 import { textWidth, wrap } from '../shared/wrap.ts';
 import { findDrill, invalidDrillFailure } from './find.ts';
-import { ageText, earlierFormulaNote, questionText, recoveryLabels } from './format.ts';
+import { ageText, earlierFormulaNote, questionText } from './format.ts';
 
 type ListOptions = FormatOptions & EngineOptions;
 
@@ -89,7 +89,7 @@ function listText(summaries: readonly DrillSummary[], onOtherEngines: readonly D
       summary.id,
       '*'.repeat(summary.level),
       [...new Set([summary.engine, ...summary.engines])].join(','),
-      recoveryLabels[summary.mode],
+      summary.mode,
       ...resultCells(summary),
       textIn(summary.title, 'en'),
     ],
@@ -141,7 +141,7 @@ function show(name: string, { spoilers = false, ...options }: ShowOptions): void
 function briefingText({ summary, briefing, members, hints, spoilers, ...task }: DrillBriefing): string {
   const width = textWidth();
   const paragraph = (text: string) => wrap(text, { width });
-  const facts = `level ${summary.level}, ${recoveryLabels[summary.mode]} recovery, ${members} members`;
+  const facts = `level ${summary.level}, ${summary.mode} recovery, ${members} members`;
   return [
     `${summary.id}  ${textIn(summary.title, 'en')}   (${facts})`,
     '',
@@ -149,8 +149,8 @@ function briefingText({ summary, briefing, members, hints, spoilers, ...task }: 
     '',
     paragraph(`${questionText(task)}${hints === 0 ? '' : ` Hints available: ${hints}.`}`),
     ...(summary.lesson === undefined ? [] : ['', paragraph(`Lesson: ${textIn(summary.lesson, 'en')}`)]),
-    ...(summary.grounding.length === 0 ? [] : ['', 'Based on real incidents:']),
-    ...summary.grounding.map((line) => wrap(`- ${textIn(line, 'en')}`, { width, hang: 2 })),
+    ...(summary.sources.length === 0 ? [] : ['', 'Based on real incidents:']),
+    ...summary.sources.map((line) => wrap(`- ${textIn(line, 'en')}`, { width, hang: 2 })),
     ...(spoilers === null ? [] : ['', ...spoilerLines(spoilers)]),
     '',
     `Start with \`muster drill run ${runArguments(summary)}\`.`,

@@ -1,7 +1,6 @@
 /** `drill diagnose`: submits a diagnosis that is given by name or in ordinary words. */
 
 import type { Command } from 'commander';
-import { standardName, valueAliases } from '#api/aliases.ts';
 import { causeLabels } from '#api/drills/cause-labels.ts';
 import type { Diagnosis } from '#api/drills/drills.ts';
 import type { IncidentCause } from '#api/drills/incident-causes.ts';
@@ -97,7 +96,7 @@ function onlySymptom(isObserved: boolean): CliFailure {
 function unconfirmedAnswer(diagnosis: Diagnosis): CliFailure {
   return usageFailure(
     `That was understood as "${describeDiagnosis(diagnosis)}". This did not use an attempt.`,
-    `To submit it, add --yes or name the cause as ${standardName(valueAliases.cause, diagnosis.cause)}.`,
+    `To submit it, add --yes or name the cause as ${diagnosis.cause}.`,
   );
 }
 
@@ -124,7 +123,5 @@ function unclearAnswer(causes: readonly IncidentCause[]): CliFailure {
 
 /** Lists the root causes, one per line. */
 export function causesText(causes: readonly IncidentCause[] = incidentCause.options): string {
-  return table(
-    causes.map((cause) => [`  ${standardName(valueAliases.cause, cause)}`, causeLabels[cause].en]),
-  );
+  return table(causes.map((cause) => [`  ${cause}`, causeLabels[cause].en]));
 }

@@ -17,7 +17,7 @@ describe('the diagnosis prompt', () => {
     [' 1, 3 ', 'partition', ['1,3', 'partition']],
     ['1 3', 'Partition', ['1,3', 'Partition']],
     ['2', 'corruptlog', ['2', 'corruptlog']],
-    ['2', 'damagedLog', ['2', 'damagedLog']],
+    ['2', 'corruptLog', ['2', 'corruptLog']],
     ['None', 'overload', ['none', 'overload']],
   ])('accepts %j and %j', async (members, cause, args) => {
     expect(await promptWith(members, cause)).toEqual({ result: { args }, prompts: 2 });

@@ -1,7 +1,6 @@
 /** Prompts for the affected members and the root cause when `diagnose` has no arguments, and confirms own words. */
 
 import type { IncidentCause } from '#api/drills/incident-causes.ts';
-import { released } from '#base/released-names.ts';
 import { diagnosisOf, readAnswer } from '#drills/answers/read-answer.ts';
 import { readSymptom } from '#drills/answers/read-symptom.ts';
 import { causesText, confirmationQuestion } from './diagnose.ts';
@@ -36,8 +35,7 @@ export async function promptDiagnosis(
   if ((answer.causes.length === 0 && readSymptom(cause) === null) || commandPattern.test(cause))
     return { otherInput: cause };
   const args = [members.toLowerCase().replaceAll(/[\s,]+/g, ','), cause];
-  if (answer.causes.join() !== released.cause.misconfiguration || answer.setting !== undefined)
-    return { args };
+  if (answer.causes.join() !== 'misconfiguration' || answer.setting !== undefined) return { args };
   terminal.print('Which setting or file is wrong? Press Enter if you do not know yet.');
   const setting = (await terminal.readLine())?.trim() ?? '';
   return { args: setting === '' ? args : [...args, `--setting=${setting}`] };

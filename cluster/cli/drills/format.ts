@@ -20,7 +20,6 @@ export function ageText(atMs: number | null, nowMs: number): string {
   return days <= 0 ? 'today' : days === 1 ? 'yesterday' : `${days} days ago`;
 }
 
-export const recoveryLabels = { active: 'automatic', passive: 'manual' } as const;
 export const earlierFormulaNote = '(1) Scored with the earlier formula.';
 
 export function modeLabel(unassisted: boolean): string {

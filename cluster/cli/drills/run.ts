@@ -41,7 +41,7 @@ import { type StopSignals, stopSignals } from '../shared/stop-signals.ts';
 import { textWidth, wrap } from '../shared/wrap.ts';
 import { debriefSummary } from './debrief-text.ts';
 import { selectDrills } from './find.ts';
-import { modeLabel, questionText, recoveryLabels } from './format.ts';
+import { modeLabel, questionText } from './format.ts';
 import { LiveTerminal } from './live-terminal.ts';
 import { ProgressPrinter } from './progress-printer.ts';
 import type { RunLine } from './run-line.ts';
@@ -289,7 +289,7 @@ async function confirmStart(
   const [engine] = request.drill.engines;
   const facts = [
     ...(engine === defaultEngine ? [] : [engineTitles[engine]]),
-    ...(request.surprise === true ? [] : [`level ${level}`, `${recoveryLabels[mode]} recovery`]),
+    ...(request.surprise === true ? [] : [`level ${level}`, `${mode} recovery`]),
     // In the other modes, the seed chooses the size.
     ...(request.surprise === true || request.unassisted === true
       ? []

@@ -88,7 +88,7 @@ describe('terminal formatting', () => {
       'member 2 installed a snapshot (index 7)',
     );
     expect(eventLine(event('snapshotInstalled'), 'zookeeper')).toMatch(/^server 2 /);
-    expect(eventLine(event('refoundingBegun'), 'raft')).toBe('rebuild from a backup started');
+    expect(eventLine(event('rebuildStarted'), 'raft')).toBe('rebuild from a backup started');
     expect(eventLine(event('memberBecameLeader'), 'raft')).toBeNull();
   });
 });

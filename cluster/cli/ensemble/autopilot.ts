@@ -1,10 +1,8 @@
 /** `autopilot on|off|status`: controls automatic recovery policies. */
 
 import { type Command, InvalidArgumentError } from 'commander';
-import { originalName, standardName, valueAliases } from '#api/aliases.ts';
 import { type AutopilotPolicy, type AutopilotView, autopilotPolicy } from '#api/ensemble/autopilot.ts';
 import { durationText } from '#base/duration-text.ts';
-import { released } from '#base/released-names.ts';
 import { ok } from '#base/result.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
 import { formatOf, printResult } from '../shared/outcome.ts';
@@ -13,20 +11,18 @@ import { table } from '../shared/table.ts';
 const policyDescriptions = {
   restartCrashed: 'restart a crashed member, unless it crashes repeatedly',
   replaceLost: 'replace a member with a missing or unusable data directory (requires quorum)',
-  [released.policy.drainSlowDisk]: 'move leadership and clients away from a member with a slow disk',
+  drainSlowDisk: 'move leadership and clients away from a member with a slow disk',
   readOnlyWhenFull: 'serve read-only clients from a member with a full disk',
   backups: 'maintain a recent, verified backup',
-  [released.policy.replaceDiverged]: "replace a member whose data differs from the majority's",
+  replaceDiverged: "replace a member whose data differs from the majority's",
   resumePaused: 'resume paused members',
   restartStalled: 'restart stalled members one at a time',
   applySettings: 'apply pending settings with a rolling restart',
 } as const satisfies Record<AutopilotPolicy, string>;
 
-const policyName = (policy: AutopilotPolicy): string => standardName(valueAliases.policy, policy);
-
 const help = `
 Policies:
-${autopilotPolicy.options.map((policy) => `  ${policyName(policy).padEnd(17)} ${policyDescriptions[policy]}`).join('\n')}
+${autopilotPolicy.options.map((policy) => `  ${policy.padEnd(17)} ${policyDescriptions[policy]}`).join('\n')}
 
 Apache ZooKeeper supports restartCrashed, resumePaused, restartStalled and backups.
 All policies are off by default. The autopilot never risks quorum or data;
@@ -82,7 +78,7 @@ function print(autopilot: AutopilotView, options: InstanceOptions): void {
 
 function statusText({ policies, needsPerson }: AutopilotView, nowMs: number): string {
   const rows = policies.map(({ policy, on, last }) => [
-    policyName(policy),
+    policy,
     on ? 'on' : 'off',
     last === null ? '-' : `${durationText(nowMs - last.atMs)} ago: ${last.what}, because ${last.why}`,
   ]);
@@ -96,8 +92,8 @@ function statusText({ policies, needsPerson }: AutopilotView, nowMs: number): st
 }
 
 function parsePolicies(text: string, previous: readonly AutopilotPolicy[] | undefined): AutopilotPolicy[] {
-  const parsed = autopilotPolicy.safeParse(originalName(valueAliases.policy, text));
+  const parsed = autopilotPolicy.safeParse(text);
   if (!parsed.success)
-    throw new InvalidArgumentError(`The policies are ${autopilotPolicy.options.map(policyName).join(', ')}.`);
+    throw new InvalidArgumentError(`The policies are ${autopilotPolicy.options.join(', ')}.`);
   return [...(previous ?? []), parsed.data];
 }

@@ -13,7 +13,7 @@ const home = new MusterHome({ program: join(repositoryRoot, 'dist/node/muster.js
 afterAll(() => home.cleanUp());
 
 it('diagnoses standard input without an ensemble, and exits with 1', async () => {
-  const { 'zk-2': log = '' } = await outageLogs('damagedLog-checksum-3.6.4');
+  const { 'zk-2': log = '' } = await outageLogs('corruptLog-checksum-3.6.4');
   const { code, stdout } = await home.run(['doctor', '--from', '-'], Buffer.from(log));
   expect(code).toBe(1);
   expect(String(stdout)).toMatch(

@@ -13,7 +13,6 @@ import type { Finding } from '#api/findings/health.ts';
 import type { NextStep } from '#api/recovery/next-step.ts';
 import type { RemoteStatus } from '#api/remote/remote-status.ts';
 import { durationText } from '#base/duration-text.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok } from '#base/result.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { asTitle } from '#i18n/message.ts';
@@ -208,8 +207,8 @@ function findingLines(
 function details(finding: Finding, { members }: EnsembleView): readonly string[] {
   const [id] = membersOf(finding);
   const member = members.find((candidate) => candidate.id === id);
-  if ('words' in finding) {
-    const lastOutput = finding.words === null ? [] : [`last output: ${finding.words}`];
+  if ('lastOutput' in finding) {
+    const lastOutput = finding.lastOutput === null ? [] : [`last output: ${finding.lastOutput}`];
     const configured = finding.kind === 'directoryRefused' ? finding.configured : undefined;
     return [
       ...(configured === undefined
@@ -229,7 +228,7 @@ function details(finding: Finding, { members }: EnsembleView): readonly string[]
         ({ client, session, perSecond }) =>
           `${client} (session ${session}) sends ${perSecond} of ${finding.perSecond} requests per second`,
       );
-    case released.finding.diskError:
+    case 'diskError':
     case 'slowDisk':
       return member === undefined ? [] : [`data directory: ${member.dataFolder}`];
     default:

@@ -22,7 +22,7 @@ export function checkRecovery({
   const path = withoutTrailingSlash(given);
   return withInstance(options, async ({ send }) => {
     for (const untilMs = performance.now() + timeout; ; await sleep(pollMs)) {
-      const checked = await send('explanation.check', { path });
+      const checked = await send('account.check', { path });
       if (!checked.ok) return checked;
       if (!checked.value.isRecovered && performance.now() < untilMs) continue;
       printResult(formatOf(options), {
@@ -45,7 +45,7 @@ export function outstandingLines(items: readonly OutstandingItem[]): readonly st
 }
 
 function checkText(
-  { isRecovered, obstacles, outstanding, present, notes, scope }: CommandOutput<'explanation.check'>,
+  { isRecovered, obstacles, outstanding, present, notes, scope }: CommandOutput<'account.check'>,
   path: string,
 ): string {
   const subtree = path === '/' ? '' : ` in ${path}`;

@@ -59,7 +59,7 @@ function explain(id: number | undefined, options: Options): Promise<void> {
   if (options.timeout !== undefined || options.path !== undefined)
     throw new InvalidArgumentError('--timeout and --path need --check.');
   return withInstance(options, async ({ send }) => {
-    const listed = await send('explanation.read', {
+    const listed = await send('account.read', {
       id: id ?? null,
       all: options.all === true,
       count: clientsListedMax,
@@ -75,7 +75,7 @@ function explain(id: number | undefined, options: Options): Promise<void> {
     const step = await readNextStep(send, options);
     if (!step.ok) return step;
     for (const failure of options.dismiss ? failures : []) {
-      const dismissed = await send('explanation.dismiss', { id: failure.id });
+      const dismissed = await send('account.dismiss', { id: failure.id });
       if (!dismissed.ok) return dismissed;
     }
     const blocks = [

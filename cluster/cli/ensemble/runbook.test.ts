@@ -21,13 +21,13 @@ const enginePages = pageNames.filter((name) => !groupOfPage(name).startsWith('zo
 const textOf = (name: string): string => pages.get(name) ?? '';
 const headingsOf = (name: string) => [...textOf(name).matchAll(/^## (.+)$/gm)].map(([, heading]) => heading);
 
-/** The page of every finding kind. `diskTrouble` has two: full and failing. */
+/** The page of every finding kind. `diskError` has two: full and failing. */
 const findingPages = [
   ...healthReason.options.map((option) => runbookPageOf({ kind: option.shape.kind.value } as HealthReason)),
   ...healthReason.options.map((option) =>
     runbookPageOf({ kind: option.shape.kind.value } as HealthReason, 'zookeeper'),
   ),
-  runbookPageOf({ kind: 'diskTrouble', member: 1, disk: 'failing' }),
+  runbookPageOf({ kind: 'diskError', member: 1, disk: 'failing' }),
 ];
 
 it('has a page for every finding', () => {

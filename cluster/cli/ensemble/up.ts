@@ -167,7 +167,7 @@ function isQuorumImpossible({ members }: EnsembleView): boolean {
   const [newest] = running
     .flatMap(({ report }) => (report === null ? [] : [report]))
     .sort((a, b) => b.membershipIndex - a.membershipIndex);
-  const recorded = members.filter(({ standing }) => standing === 'voter');
+  const recorded = members.filter(({ membership }) => membership === 'voter');
   const voters = (newest?.membership.voters ?? recorded).map(({ id }) => id);
   const crashed = members.filter(({ id, process }) => voters.includes(id) && process.kind === 'crashed');
   return voters.length > 0 && voters.length - crashed.length < majorityOf(voters.length);
@@ -175,7 +175,7 @@ function isQuorumImpossible({ members }: EnsembleView): boolean {
 
 /** With manual elections, the ensemble is ready once all voters have reported. */
 function awaitsManualElection({ settings, members }: EnsembleView): boolean {
-  const voters = members.filter(({ standing }) => standing === 'voter');
+  const voters = members.filter(({ membership }) => membership === 'voter');
   return settings.elections === 'manual' && voters.every(({ report }) => report !== null);
 }
 

@@ -1,7 +1,6 @@
 /** `directory`: file operations on a member's data directory, available only in drills. */
 import { Argument, type Command } from 'commander';
 import { type DirectoryAction, directoryAction } from '#api/faults/faults.ts';
-import { released } from '#base/released-names.ts';
 import { ok } from '#base/result.ts';
 import { parseMember } from '../member/members.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
@@ -25,21 +24,21 @@ export function addDirectoryCommand(program: Command): void {
   withInstanceOptions(program.command('directory'))
     .description('modify the data directory of a stopped member (drills only)')
     .addArgument(
-      new Argument('<operation>', 'operation to perform').choices(directoryAction.shape.act.options),
+      new Argument('<operation>', 'operation to perform').choices(directoryAction.shape.operation.options),
     )
     .argument('<member>', 'member id', parseMember)
     .option('--from <member>', 'source member for copyFrom', parseMember)
     .addHelpText('after', help)
     .action(
       (
-        action: DirectoryAction['act'],
+        action: DirectoryAction['operation'],
         member: number,
         options: InstanceOptions & { readonly from?: number },
       ) =>
         withInstance(options, async ({ send }) => {
-          const result = await send(released.command.directoryModify, {
+          const result = await send('directory.modify', {
             member,
-            act: action,
+            operation: action,
             from: options.from ?? null,
           });
           if (!result.ok) return result;

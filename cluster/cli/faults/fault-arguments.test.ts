@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { faultFields } from '#api/faults/fault-fields.ts';
 import { parseDuration } from '../shared/option-values.ts';
 import { describeSettings, faultKinds, parseFault } from './fault-arguments.ts';
 
@@ -19,20 +20,11 @@ describe('fault arguments', () => {
       jitterMs: 0,
       peers: '2',
     });
-    expect(parseFault('lieAboutSync', ['powerCutAfterMs=none'])).toMatchObject({ powerCutAfterMs: null });
+    expect(parseFault('ignoreFsync', ['powerCutAfterMs=none'])).toMatchObject({ powerCutAfterMs: null });
   });
 
-  it('accepts standard and original names', () => {
-    const expected = { kind: 'misuseMembership', how: 'twice' };
-    expect(parseFault('addInvalidMember', ['mode=duplicate'])).toEqual(expected);
-    expect(parseFault('misuseMembership', ['how=twice'])).toEqual(expected);
-    expect(describeSettings('misuseMembership')).toBe('mode=unreachable|duplicate');
-  });
-
-  it('rejects both names of one setting', () => {
-    expect(errorMessageOf(() => parseFault('writeErrors', ['mode=full', 'how=failing']))).toBe(
-      'how is an older name for mode. Give only one of them.',
-    );
+  it('lists the default of a setting first', () => {
+    expect(describeSettings(faultFields('addInvalidMember'))).toBe('mode=unreachable|duplicate');
   });
 
   it('lists the valid choices in errors', () => {
@@ -55,7 +47,7 @@ describe('fault arguments', () => {
   });
 
   it('describes the settings of every fault kind', () => {
-    const texts = faultKinds.map((kind) => describeSettings(kind));
+    const texts = faultKinds.map((kind) => describeSettings(faultFields(kind)));
     expect(texts.filter((text) => text !== null && !/^(\w+=[^ ]+ ?)+$/.test(text))).toEqual([]);
   });
 });

@@ -1,5 +1,4 @@
 /** `fault list --kinds`: the fault kinds, their settings and their availability on an engine. */
-import { standardFaultKind } from '#api/aliases.ts';
 import type { EngineName } from '#api/engine/engines.ts';
 import { availableFields, kindUnavailableReason } from '#api/faults/fault-support.ts';
 import { ok } from '#base/result.ts';
@@ -8,7 +7,7 @@ import { bilingual } from '#i18n/chinese.ts';
 import { type InstanceOptions, withInstance } from '../shared/instance-client.ts';
 import { formatOf, printResult } from '../shared/outcome.ts';
 import { table } from '../shared/table.ts';
-import { describeFields, describeSettings, faultKinds } from './fault-arguments.ts';
+import { describeSettings, faultKinds } from './fault-arguments.ts';
 
 export async function listKinds(options: InstanceOptions & { readonly engine?: EngineName }): Promise<void> {
   const print = (engine: EngineName) => {
@@ -32,14 +31,14 @@ function printKinds(engine: EngineName, options: InstanceOptions): void {
     ...faultCatalogue[kind],
     what: String(faultCatalogue[kind].what),
     undo: bilingual(faultCatalogue[kind].undo),
-    settings: describeFields(availableFields(engine, kind)),
+    settings: describeSettings(availableFields(engine, kind)),
     unavailable: kindUnavailableReason(engine, kind)?.toString() ?? null,
   }));
   // Settings get their own row so that the table fits the terminal.
   const rows = kinds.flatMap(({ code, kind, what, unavailable }) => {
-    const settings = describeSettings(kind, availableFields(engine, kind));
+    const settings = describeSettings(availableFields(engine, kind));
     const detail = unavailable === null ? settings : `Unavailable on ${engine}. ${unavailable}`;
-    return [[code, standardFaultKind(kind), what], ...(detail === null ? [] : [['', '', `  ${detail}`]])];
+    return [[code, kind, what], ...(detail === null ? [] : [['', '', `  ${detail}`]])];
   });
   const human = table([['', 'kind', 'effect and settings (default first)'], ...rows]);
   printResult(formatOf(options), { human, json: { engine, kinds } });

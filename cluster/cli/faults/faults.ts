@@ -1,7 +1,6 @@
 /** `fault list|inject|heal`, `heal` and `repair`. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { originalName, standardFaultKind, standardName, valueAliases } from '#api/aliases.ts';
 import { type EngineName, engineNames } from '#api/engine/engines.ts';
 import {
   type ComponentRepair,
@@ -11,7 +10,6 @@ import {
   type HealReport,
 } from '#api/faults/faults.ts';
 import { hexId } from '#base/ids.ts';
-import { released } from '#base/released-names.ts';
 import { ok } from '#base/result.ts';
 import { parseMember } from '../member/members.ts';
 import {
@@ -76,7 +74,7 @@ function rowsOf(faults: readonly FaultRecord[]): readonly (readonly string[])[] 
     ['id', 'kind', 'members', 'state', 'injected', 'ends', 'healed'],
     ...faults.map(({ id, request, members, client, state, injectedAtMs, endsAtMs, healedAtMs }) => [
       id,
-      standardFaultKind(request.fault.kind),
+      request.fault.kind,
       client === undefined ? members.join(',') || '-' : `session ${hexId(client.session)}`,
       state === 'stuck' ? 'undo failed' : state,
       time(injectedAtMs),
@@ -152,10 +150,8 @@ function injectedText({ id, request, members, client, state, done, undo }: Fault
   const end =
     state === 'healed' ? 'The fault has already ended.' : `\`muster fault heal ${id}\` ${undo.join(', ')}.`;
   const { fault } = request;
-  const mode = fault.kind === 'client' ? ` mode=${fault.how}` : '';
-  return [`${id}: injected ${standardFaultKind(fault.kind)}${mode} into ${targets}.`, ...lines, end].join(
-    '\n',
-  );
+  const mode = fault.kind === 'client' ? ` mode=${fault.mode}` : '';
+  return [`${id}: injected ${fault.kind}${mode} into ${targets}.`, ...lines, end].join('\n');
 }
 
 function heal(id: string | null, options: InstanceOptions): Promise<void> {
@@ -194,14 +190,12 @@ function healedText({ healed, stuck, probes }: HealReport): string {
   ].join('\n');
 }
 
-const components = componentRepair.shape.what.options
-  .map((name) => standardName(valueAliases.component, name))
-  .join(', ');
+const components = componentRepair.shape.component.options.join(', ');
 
-export const componentNamed = (text: string): ComponentRepair['what'] | undefined =>
-  componentRepair.shape.what.safeParse(originalName(valueAliases.component, text)).data;
+export const componentNamed = (text: string): ComponentRepair['component'] | undefined =>
+  componentRepair.shape.component.safeParse(text).data;
 
-function parseComponent(text: string): ComponentRepair['what'] {
+function parseComponent(text: string): ComponentRepair['component'] {
   const component = componentNamed(text);
   if (component !== undefined) return component;
   throw new InvalidArgumentError(
@@ -224,19 +218,20 @@ function addRepair(command: Command): void {
     )
     .action(
       async (
-        what: ComponentRepair['what'],
+        component: ComponentRepair['component'],
         member: number | undefined,
         { client, ...options }: InstanceOptions & { readonly client?: string },
       ) => {
         await withInstance(options, async ({ send }) => {
-          const repaired = await send(released.command.componentRepair, {
-            what,
+          const repaired = await send('component.repair', {
+            component,
             member: member ?? null,
             client,
           });
           if (!repaired.ok) return repaired;
           const { mended } = repaired.value;
-          const human = mended.length === 0 ? nothingRepairedText(what) : `Repaired: ${mended.join(', ')}.`;
+          const human =
+            mended.length === 0 ? nothingRepairedText(component) : `Repaired: ${mended.join(', ')}.`;
           printResult(formatOf(options), { human, json: { mended } });
           return ok(null);
         });
@@ -245,7 +240,7 @@ function addRepair(command: Command): void {
 }
 
 /** Advice for problems that no injected fault caused. */
-const manualAdvice: Readonly<Record<ComponentRepair['what'], string>> = {
+const manualAdvice: Readonly<Record<ComponentRepair['component'], string>> = {
   links: 'check for a firewall between the members or an overloaded host',
   clientLinks: 'check the network between the clients and the members',
   disk:
@@ -254,9 +249,9 @@ const manualAdvice: Readonly<Record<ComponentRepair['what'], string>> = {
   clock: 'correct the system clock',
   configuration: 'restart the member to reload its configuration',
   load: 'stop the busiest clients, which `muster doctor` lists',
-  [released.component.removedMembers]: 'stop the process that is using an archived data directory',
+  removedMembers: 'stop the process that is using an archived data directory',
 };
 
-function nothingRepairedText(what: ComponentRepair['what']): string {
-  return `Nothing to repair automatically. If the problem persists, ${manualAdvice[what]}.`;
+function nothingRepairedText(component: ComponentRepair['component']): string {
+  return `Nothing to repair automatically. If the problem persists, ${manualAdvice[component]}.`;
 }

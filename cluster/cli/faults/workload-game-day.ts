@@ -47,7 +47,7 @@ export async function runGameDay(client: InstanceClient, options: GameDayOptions
 }
 
 export async function stopGameDay(client: InstanceClient, format: Format): CommandResult {
-  const stopped = await client.send('workload.stop', { cuts: [] });
+  const stopped = await client.send('workload.stop', { permittedLosses: [] });
   // If only the check failed, the report has the measurements and the reason.
   return stopped.ok || stopped.error.code === 'operationFailed' ? printReport(client, format) : stopped;
 }

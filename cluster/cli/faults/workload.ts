@@ -9,7 +9,6 @@ import {
   workloadProfile,
   workloadRequest,
 } from '#api/workload/workload.ts';
-import { released } from '#base/released-names.ts';
 import { ok, type Result } from '#base/result.ts';
 import {
   type InstanceClient,
@@ -178,7 +177,7 @@ function requestOf(options: StartOptions): WorkloadRequest {
     operationsPerSecond: rate,
     deadlineMs: options.deadline,
     sessionTimeoutMs: options.sessionTimeout,
-    serverList: options.staleServers === true ? released.serverList.static : released.serverList.dynamic,
+    serverList: options.staleServers === true ? 'static' : 'dynamic',
   };
 }
 
@@ -226,7 +225,7 @@ async function follow({ send }: InstanceClient, options: InstanceOptions): Comma
 }
 
 async function stop({ send }: InstanceClient, options: InstanceOptions): CommandResult {
-  const response = await send('workload.stop', { cuts: [] });
+  const response = await send('workload.stop', { permittedLosses: [] });
   if (!response.ok) return response;
   const verdict = response.value;
   printResult(formatOf(options), { human: verdictText(verdict), json: { verdict } });

@@ -7,7 +7,6 @@ import type {
   PlannedStep,
 } from '#api/ensemble/changes.ts';
 import { unreachable } from '#base/assert.ts';
-import { released } from '#base/released-names.ts';
 import { failureLines } from '../shared/outcome.ts';
 
 const titleVerbs: Readonly<Record<ChangeKind, string>> = {
@@ -41,7 +40,7 @@ function plannedStepText({ step, facts }: PlannedStep): string {
   switch (step) {
     case 'handOver':
       return `transfer leadership if member ${fact('member')} is the leader`;
-    case released.changeStep.removeMember: {
+    case 'removeMember': {
       const remaining = facts['votersLeft'] === undefined ? '' : `; remaining voters: ${fact('votersLeft')}`;
       return `remove incarnation ${fact('incarnation')} from the membership (requires quorum)${remaining}`;
     }
@@ -66,7 +65,7 @@ function plannedStepText({ step, facts }: PlannedStep): string {
 
 const stepLabels: Readonly<Record<ChangeStep, string>> = {
   handOver: 'transferring leadership',
-  [released.changeStep.removeMember]: 'removing it from the membership',
+  removeMember: 'removing it from the membership',
   stopProcess: 'stopping its process',
   archive: 'archiving its data directory',
   makeDirectory: 'starting it with a new data directory',

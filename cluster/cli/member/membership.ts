@@ -4,7 +4,6 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Command } from 'commander';
 import type { ChangePlan, ChangeRequest, EnsembleChange } from '#api/ensemble/changes.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import {
   type InstanceClient,
@@ -93,7 +92,7 @@ function run(change: ChangeRequest | null, options: ChangeOptions): Promise<void
     const started =
       change === null
         ? await client.send('change.continue', {})
-        : await client.send(released.command.changeStart, { change });
+        : await client.send('change.start', { change });
     if (!started.ok) return started;
     if (format === 'human') printLine(`${changeTitle(started.value)}:`);
     const steps = plan.value.steps.filter(({ done }) => !done).map(({ step }) => step);
@@ -123,8 +122,8 @@ async function followProgress(
     if (change?.id !== started.id) return fail(progressUnavailable(started, null));
     progress.show(change);
     if (change.state === 'done') {
-      const standing = membershipStatusOf(view.value, change.member);
-      printResult(progress.format, { human: doneText(change, standing), json: { change, standing } });
+      const membership = membershipStatusOf(view.value, change.member);
+      printResult(progress.format, { human: doneText(change, membership), json: { change, membership } });
       return ok(null);
     }
     if (change.state !== 'running') return fail(failureOf(change));
@@ -144,7 +143,7 @@ function abort(options: ChangeOptions): Promise<void> {
       printResult(format, { human, json: { dryRun: true, plan: plan.value } });
       return ok(null);
     }
-    const aborted = await send(released.command.changeAbort, {});
+    const aborted = await send('change.abort', {});
     if (!aborted.ok) return aborted;
     const human = `${changeTitle(aborted.value)} was aborted. Completed steps are not rolled back; see \`muster status\`.`;
     printResult(format, { human, json: { change: aborted.value } });
@@ -153,7 +152,7 @@ function abort(options: ChangeOptions): Promise<void> {
 }
 
 function membershipStatusOf({ members }: EnsembleView, member: number): string | null {
-  return members.find(({ id }) => id === member)?.standing ?? null;
+  return members.find(({ id }) => id === member)?.membership ?? null;
 }
 
 function failureOf({ kind, member, error, step }: EnsembleChange): CliFailure {

@@ -2,7 +2,6 @@
 import type { Command } from 'commander';
 import type { RebuildSource, RebuildSummary } from '#api/recovery/recovery.ts';
 import { hex } from '#base/ids.ts';
-import { released } from '#base/released-names.ts';
 import { ok } from '#base/result.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
 import { exitCodes, formatOf, printResult } from '../shared/outcome.ts';
@@ -28,7 +27,7 @@ Example:
   $ muster rebuild NAME --confirm 3f9c0a12b7de`;
 
 export function addRebuildCommand(program: Command): void {
-  withInstanceOptions(program.command('rebuild').alias(released.rebuild.method))
+  withInstanceOptions(program.command('rebuild'))
     .description('rebuild the ensemble from a backup when all data directories are lost')
     .argument('<backup>', 'backup name or file')
     .option('--confirm <plan>', 'apply the plan with this id')
@@ -43,16 +42,16 @@ export function addRebuildCommand(program: Command): void {
       const plan = options.dryRun === true ? undefined : options.confirm;
       return withInstance(options, async ({ send }) => {
         if (plan === undefined) {
-          const planned = await send(released.command.recoveryPlanRebuild, source);
+          const planned = await send('recovery.planRebuild', source);
           if (!planned.ok) return planned;
           const human = planLines(planned.value).join('\n');
           printResult(formatOf(options), { human, json: { dryRun: true, plan: planned.value } });
           return ok(null);
         }
-        const rebuilt = await send(released.command.recoveryRebuild, { ...source, plan });
+        const rebuilt = await send('recovery.rebuild', { ...source, plan });
         if (!rebuilt.ok) return rebuilt;
         const human = doneLines(rebuilt.value).join('\n');
-        printResult(formatOf(options), { human, json: { refounded: rebuilt.value } });
+        printResult(formatOf(options), { human, json: { rebuilt: rebuilt.value } });
         if ((rebuilt.value.unavailable ?? []).length > 0) process.exitCode = exitCodes.refused;
         return ok(null);
       });

@@ -39,10 +39,10 @@ export function scanText(
 }
 
 function cells(
-  { directory, standing, olderCopy, runs }: ScannedMember,
+  { directory, membership, olderCopy, runs }: ScannedMember,
   terms: EngineTerms,
 ): readonly string[] {
-  const lost = `${standing === 'lost' ? ', fenced' : ''}${runs ? ', running' : ''}`;
+  const lost = `${membership === 'lost' ? ', fenced' : ''}${runs ? ', running' : ''}`;
   switch (directory.kind) {
     case 'absent':
     case 'empty':
@@ -98,7 +98,7 @@ export interface PlanTextOptions {
 }
 
 export function planText(
-  { plan, refusals, survey: { majority, recommended } }: RecoveryPreview,
+  { plan, refusals, scan: { majority, recommended } }: RecoveryPreview,
   { survivor, dataOption, terms }: PlanTextOptions,
 ): readonly string[] {
   const command = (parts: string) => `muster recover${dataOption} ${parts}`;
@@ -130,7 +130,7 @@ export function planText(
 }
 
 function planLines(plan: RecoveryPlan, terms: EngineTerms): readonly string[] {
-  const { id, survivor, kept, committed, lost, unseen, appended, givenUp, seatsGivenUp } = plan;
+  const { id, survivor, kept, committed, lost, unseen, appended, givenUp, removedIncarnations } = plan;
   const indented = (lines: readonly string[]) => lines.map((line) => `             ${line}`);
   const entries = (range: NonNullable<RecoveryPlan['committed']>) =>
     indented(entryLines(range.entries.toReversed(), range.to - range.from + 1, terms.term));
@@ -160,7 +160,7 @@ function planLines(plan: RecoveryPlan, terms: EngineTerms): readonly string[] {
       : [`  unknown    data of ${memberList(unseen)}: writes stored only on lost members are lost`]),
     `  append     entry ${appended.index} of ${terms.term} ${appended.term}: member ${survivor} becomes the only voter, ` +
       `all sessions expire, zxids continue above ${hex(zxidOf(term(appended.term), 0))}`,
-    `  fence      ${givenUp.length === 0 ? 'no members' : memberList(givenUp)}: ${seatsGivenUp} incarnations can never rejoin`,
+    `  fence      ${givenUp.length === 0 ? 'no members' : memberList(givenUp)}: ${removedIncarnations} incarnations can never rejoin`,
     ...plan.warnings.map((warning) => `  warning    ${warning}`),
     'Preconditions:',
     ...plan.preconditions.map(({ kind, what }) => `  ${kind.padEnd(12)}${what}`),

@@ -9,7 +9,6 @@ import type {
   RecoveryRefusal,
   RecoveryScan,
 } from '#api/recovery/recovery.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { quoteArgument } from '#control/console-server/invocation.ts';
 import { killOrphanJobs } from '#control/jobs/job-runner.ts';
@@ -205,7 +204,7 @@ function onlineBackend({ send }: InstanceClient): RecoveryBackend {
       plan === null
         ? send('recovery.planServers', { survivor })
         : send('recovery.runServers', { survivor, plan }),
-    scan: () => send(released.command.recoveryInspect, {}),
+    scan: () => send('recovery.inspect', {}),
     preview: (survivor) => send('recovery.plan', { survivor }),
     run: (plan) => send('recovery.run', { plan }),
     elections: async () => {
@@ -290,7 +289,7 @@ async function recoverWith(
 }
 
 function printPreview(preview: RecoveryPreview, options: RecoverOptions, terms: EngineTerms): void {
-  const { survey: scan, plan, refusals } = preview;
+  const { scan, plan, refusals } = preview;
   const textOptions = { survivor: options.survivor ?? null, dataOption: dataOption(options), terms };
   printResult(formatOf(options), {
     human: [...scanText(scan, terms), ...planText(preview, textOptions)].join('\n'),

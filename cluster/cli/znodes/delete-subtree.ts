@@ -108,7 +108,7 @@ async function scanPaths(
   { send }: InstanceClient,
   paths: string[],
 ): Promise<Result<SubtreeScan, CliFailure>> {
-  const scan = await send('tree.survey', { paths });
+  const scan = await send('tree.scan', { paths });
   const reserved = scan.ok && scan.value.subtrees.find(({ isReserved }) => isReserved);
   return reserved
     ? refusal(

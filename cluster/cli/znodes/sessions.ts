@@ -121,7 +121,7 @@ async function expireTarget({ send }: InstanceClient, target: string) {
     return expired.ok ? ok({ session: target, ...expired.value }) : expired;
   }
   const injected = await send('fault.inject', {
-    fault: { kind: 'client', how: 'expire', path: '/' },
+    fault: { kind: 'client', mode: 'expire', path: '/' },
     target: isPath ? target : hexId(target),
     durationMs: null,
     probability: 1,

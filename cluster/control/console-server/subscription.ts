@@ -6,7 +6,6 @@ import type { ApiError } from '#api/errors.ts';
 import type { ServerMessage } from '#api/messages.ts';
 import type { ViewDelta, ViewSnapshot } from '#api/views.ts';
 import { consoleEnsemblePeriodMs } from '#base/limits.ts';
-import { released } from '#base/released-names.ts';
 import type { Stop } from '#base/scope.ts';
 import type { Outbox } from './outbox.ts';
 import { createThrottle } from './throttle.ts';
@@ -52,7 +51,7 @@ export function openSubscription(
   const feed = openFeed({
     snapshot: (content) => send({ kind: 'snapshot', content }),
     delta: (content) => send({ kind: 'delta', content }),
-    error: (error) => send({ kind: released.serverMessage.viewError, error }),
+    error: (error) => send({ kind: 'viewError', error }),
   });
   return {
     drained() {

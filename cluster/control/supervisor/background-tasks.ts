@@ -3,7 +3,6 @@
  * terminate the supervisor and all members.
  */
 
-import { released } from '#base/released-names.ts';
 import { errorText } from '#i18n/error.ts';
 import type { NewEvent } from './event-history.ts';
 
@@ -32,6 +31,6 @@ export class BackgroundTasks {
     const atMs = performance.now();
     if (String(problem) === this.#last.problem && atMs - this.#last.atMs < repeatAfterMs) return;
     this.#last = { problem: String(problem), atMs };
-    this.#event({ kind: released.event.internalError, level: 'error', member: null, facts: { problem } });
+    this.#event({ kind: 'internalError', level: 'error', member: null, facts: { problem } });
   }
 }

@@ -1,6 +1,5 @@
 /** Coordinates the creation of data directories, at bootstrap and when a member joins. */
 import type { ApiError } from '#api/errors.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { clearUnfinishedMember } from './data-folder.ts';
 import { deferred } from './deferred.ts';
@@ -25,7 +24,7 @@ export class Bootstrap {
     for (const id of this.#memberProcesses.ids) clearUnfinishedMember(path, record, id);
     const started = await this.#startAll();
     if (!started.ok) return fail(creationFailed(path, started.error));
-    const members = record.members.map((member) => ({ ...member, standing: 'voter' as const }));
+    const members = record.members.map((member) => ({ ...member, membership: 'voter' as const }));
     const saved = this.#ensembleStore.updateWithDirectories({ state: 'created', members });
     if (!saved.ok) return saved;
     for (const id of this.#memberProcesses.ids) this.#memberProcesses.confirmDirectory(id);
@@ -40,11 +39,11 @@ export class Bootstrap {
       return;
     }
     // In a drill, a voter can recreate a lost directory and keep its status.
-    if (this.#ensembleStore.member(id)?.standing !== released.memberState.creating) {
+    if (this.#ensembleStore.member(id)?.membership !== 'creating') {
       this.#memberProcesses.confirmDirectory(id);
       return;
     }
-    const members = this.#ensembleStore.withMember(id, { standing: 'joining' });
+    const members = this.#ensembleStore.withMember(id, { membership: 'joining' });
     // If saving fails, the startup timeout kills the waiting process.
     if (this.#ensembleStore.updateWithDirectories({ members }).ok) this.#memberProcesses.confirmDirectory(id);
   }

@@ -17,7 +17,6 @@
 
 import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { syncFolder } from '#engine/runtime/durable-file.ts';
 import { errorText } from '#i18n/error.ts';
@@ -115,11 +114,10 @@ export function proxyFiles(path: string): Pick<MemberFolders, 'outputFile' | 'pr
   return { outputFile: join(path, 'proxies.log'), processFile: join(path, 'proxies.process.json') };
 }
 
-/** Deletes a partly created data directory. This is safe because a `making` member has never participated. */
+/** Deletes a partly created data directory. This is safe because a `creating` member has never participated. */
 export function clearUnfinishedMember(path: string, record: EnsembleRecord, id: number): void {
-  const status = record.members.find((member) => member.id === id)?.standing;
-  if (status === released.memberState.creating)
-    rmSync(memberFolders(path, id).data, { recursive: true, force: true });
+  const status = record.members.find((member) => member.id === id)?.membership;
+  if (status === 'creating') rmSync(memberFolders(path, id).data, { recursive: true, force: true });
 }
 
 /** An `unreadable` directory may be intact and must not be treated as lost. */

@@ -29,7 +29,7 @@ const memberRecord = z.object({
   /** The expected incarnation, generated before the data directory is created. */
   incarnation: id48,
   /** The last known status. The membership in the Raft log is authoritative. */
-  standing: membershipStatus,
+  membership: membershipStatus,
 });
 export type MemberRecord = z.infer<typeof memberRecord>;
 
@@ -43,7 +43,7 @@ const tombstone = z.object({
   /** Null if the directory was missing or was left in place. */
   archive: z.string().nullable(),
   /** The former ports, if known. */
-  place: z.object({ clientPort: port, peerPort: port }).optional(),
+  endpoints: z.object({ clientPort: port, peerPort: port }).optional(),
 });
 export type Tombstone = z.infer<typeof tombstone>;
 
@@ -55,7 +55,7 @@ const changeRecord = ensembleChange.extend({
   newIncarnation: id48.nullable(),
   promote: z.boolean(),
   /** The new member's required ports; null picks free ones. */
-  place: memberEndpoints.nullable().default(null),
+  endpoints: memberEndpoints.nullable().default(null),
 });
 export type ChangeRecord = z.infer<typeof changeRecord>;
 

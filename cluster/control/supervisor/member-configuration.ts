@@ -3,7 +3,6 @@ import { embeddedEngineName } from '#api/engine/engine-schemas.ts';
 import type { MemberView } from '#api/ensemble/ensemble.ts';
 import { allSafeguards } from '#api/faults/faults.ts';
 import { assert } from '#base/assert.ts';
-import { released } from '#base/released-names.ts';
 import {
   blockedPeers,
   faultsAfterRestart,
@@ -56,7 +55,7 @@ export function configurationOf(
 }
 
 export function viewOf(member: Member, { record, faults }: Context): MemberView {
-  const { clientPort, peerPort, adminPort, standing } = memberOf(record, member.id);
+  const { clientPort, peerPort, adminPort, membership } = memberOf(record, member.id);
   return {
     id: member.id,
     clientPort,
@@ -64,7 +63,7 @@ export function viewOf(member: Member, { record, faults }: Context): MemberView 
     adminPort,
     dataFolder: member.folders.data,
     logFile: member.folders.logFile,
-    standing,
+    membership,
     process: member.state,
     blocked: blockedPeers(faults.links),
     report: member.report?.report ?? null,
@@ -74,7 +73,7 @@ export function viewOf(member: Member, { record, faults }: Context): MemberView 
 
 export function peersOf(record: EnsembleRecord): Peer[] {
   return record.members
-    .filter(({ standing }) => standing !== 'lost')
+    .filter(({ membership }) => membership !== 'lost')
     .map(({ id, peerPort, clientPort, announced }) => ({ member: id, peerPort, clientPort, announced }));
 }
 
@@ -85,7 +84,7 @@ export function removedIdentitiesOf({ removed }: EnsembleRecord): IdentityRecord
 /** ZooKeeper connection string of all members that serve clients. A member that runs standalone has another tree. */
 export function connectString(record: EnsembleRecord, standalone: readonly number[] = []): string {
   const serving = record.members.filter(
-    ({ standing }) => record.state === 'creating' || standing === 'voter' || standing === 'learner',
+    ({ membership }) => record.state === 'creating' || membership === 'voter' || membership === 'learner',
   );
   const joined = serving.filter(({ id }) => !standalone.includes(id));
   return (joined.length > 0 ? joined : serving).map(({ clientPort }) => `127.0.0.1:${clientPort}`).join(',');
@@ -95,17 +94,17 @@ function directoryOf(
   entry: MemberRecord,
   { dataFolder, record: { state, members }, drill }: Pick<Context, 'dataFolder' | 'record' | 'drill'>,
 ): MemberConfiguration['directory'] {
-  const { id, standing, incarnation } = entry;
+  const { id, membership, incarnation } = entry;
   const bootCount = recordedBootCount(memberFolders(dataFolder, id).bootFile, incarnation);
-  const isBootstrapping = standing === released.memberState.creating && state === 'creating';
+  const isBootstrapping = membership === 'creating' && state === 'creating';
   // With this safeguard off, a voter restarts under its old identity without its votes or log.
   const isEmptyVoter =
-    standing === 'voter' && drill?.safeguards.emptyVoters === 'off' && isDirectoryLost(dataFolder, id);
+    membership === 'voter' && drill?.safeguards.emptyVoters === 'off' && isDirectoryLost(dataFolder, id);
   if (isBootstrapping || isEmptyVoter) {
     const initialVoters = members.map((voter) => ({ member: voter.id, incarnation: voter.incarnation }));
     return { kind: 'bootstrap', incarnation, initialVoters, lastBootCount: bootCount };
   }
-  return standing === released.memberState.creating
+  return membership === 'creating'
     ? { kind: 'join', incarnation }
     : { kind: 'open', incarnation, lastBootCount: bootCount };
 }

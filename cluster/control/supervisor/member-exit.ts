@@ -1,7 +1,6 @@
 /** Errors, states and events for a member process that exits or fails to start. */
 import type { ProcessState } from '#api/ensemble/ensemble.ts';
 import { unreachable } from '#base/assert.ts';
-import { released } from '#base/released-names.ts';
 import type { FatalReason } from '#engine/member/protocol/member-messages.ts';
 import { concatText, type DisplayText } from '#i18n/message.ts';
 import { supervisorMessages } from '#i18n/messages/supervisor.en.ts';
@@ -81,7 +80,7 @@ export function exitEvent(details: ExitDetails): Omit<NewEvent, 'member'> {
       return { kind: 'memberKilled', level: 'warn', facts };
     case 'nothing':
       // The member learned of its removal before the stop request arrived, so this is not a crash.
-      if (details.fatal?.code === released.exitReason.removedMember) {
+      if (details.fatal?.code === 'removedMember') {
         return { kind: 'memberStopped', level: 'warn', facts: { ...facts, reason: details.fatal.what } };
       }
       return {

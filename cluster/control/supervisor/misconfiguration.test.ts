@@ -26,8 +26,8 @@ const correct: MemberConfiguration = {
 };
 
 /** Returns the fields that differ from the correct configuration. */
-function changedFields(what: MisconfigurationKind): unknown {
-  const configuration = applyMisconfiguration(correct, { what, port: 999 });
+function changedFields(setting: MisconfigurationKind): unknown {
+  const configuration = applyMisconfiguration(correct, { setting, port: 999 });
   return Object.fromEntries(
     Object.entries(configuration).filter(
       ([name, value]) => value !== correct[name as keyof MemberConfiguration],

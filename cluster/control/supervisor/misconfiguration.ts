@@ -5,17 +5,17 @@ import type { MemberConfiguration } from '#engine/member/protocol/member-message
 export type MisconfigurationKind = 'peerAddresses' | 'ownAddress' | 'memberId' | 'dataFolder';
 
 export interface Misconfiguration {
-  readonly what: MisconfigurationKind;
+  readonly setting: MisconfigurationKind;
   /** The incorrect listen port for `ownAddress`. */
   readonly port: number;
 }
 
 export function applyMisconfiguration(
   correct: MemberConfiguration,
-  { what, port }: Misconfiguration,
+  { setting, port }: Misconfiguration,
 ): MemberConfiguration {
   const { member: self, peers } = correct;
-  switch (what) {
+  switch (setting) {
     case 'peerAddresses':
       // Confuses the client port with the peer port.
       return {
@@ -40,7 +40,7 @@ export function applyMisconfiguration(
     case 'dataFolder':
       return { ...correct, dataFolder: mistypedFolder(correct.dataFolder) };
     default:
-      return unreachable(what);
+      return unreachable(setting);
   }
 }
 

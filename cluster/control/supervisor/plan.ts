@@ -10,7 +10,6 @@ import {
   type SettingsUpdate,
   settingsProblem,
 } from '#api/ensemble/settings.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { defaultTiming, type MemberTiming } from '#engine/member/protocol/member-messages.ts';
 import { errorText } from '#i18n/error.ts';
@@ -153,7 +152,7 @@ export function newRecord(
       peerPort: 1,
       adminPort: 0,
       incarnation: randomIncarnation(),
-      standing: released.memberState.creating,
+      membership: 'creating',
     })),
     removed: [],
     recoveredTerm: 0,

@@ -1,6 +1,5 @@
 /** Checks whether a member may start. A missing data directory is never treated as a new one. */
 import { unreachable } from '#base/assert.ts';
-import { released } from '#base/released-names.ts';
 import type { FatalReason } from '#engine/member/protocol/member-messages.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { supervisorMessages } from '#i18n/messages/supervisor.en.ts';
@@ -17,8 +16,8 @@ export function startRefusal(
     drill,
   }: { readonly id: number; readonly mayCreate: boolean; readonly drill: DrillOptions | null },
 ): FatalReason | null {
-  const status = ensembleStore.member(id)?.standing ?? 'lost';
-  if (status === released.memberState.creating) return mayCreate ? null : directoryIncomplete(id);
+  const status = ensembleStore.member(id)?.membership ?? 'lost';
+  if (status === 'creating') return mayCreate ? null : directoryIncomplete(id);
   if (status === 'lost') return directoryRemoved(id);
   if (drill?.safeguards.emptyVoters === 'off') return null;
   const folder = memberFolders(ensembleStore.path, id).data;
@@ -67,7 +66,7 @@ function directoryUnreadable(folder: string, id: number): FatalReason {
 
 function directoryRemoved(id: number): FatalReason {
   return {
-    code: released.exitReason.removedMember,
+    code: 'removedMember',
     what: supervisorMessages.directoryRemoved({ member: id }),
     meaning: supervisorMessages.directoryRemovedDetail,
     todo: supervisorMessages.directoryRemovedAdvice({ member: id }),

@@ -1,6 +1,5 @@
 /** The true state of each member, derived from the injected faults, which the operator cannot see. */
 import type { Fault, FaultRecord } from '#api/faults/faults.ts';
-import { released } from '#base/released-names.ts';
 import type { Drill } from '../drill-file.ts';
 import { findingsForMember, isInQuorum, memberOf, quorumOf, votersOf } from '../members.ts';
 import type { Observation } from '../observation.ts';
@@ -34,7 +33,7 @@ export function hasLostDirectory(observation: Observation, id: number): boolean 
   return hasActiveFault(
     observation,
     id,
-    (fault) => fault.kind === 'deleteFiles' && fault.what === 'directory',
+    (fault) => fault.kind === 'deleteFiles' && fault.files === 'directory',
   );
 }
 
@@ -57,7 +56,7 @@ export function hasLostDatabase(observation: Observation, id: number): boolean {
   return hasActiveFault(
     observation,
     id,
-    (fault) => fault.kind === 'deleteFiles' && fault.what === 'database',
+    (fault) => fault.kind === 'deleteFiles' && fault.files === 'database',
   );
 }
 
@@ -81,7 +80,7 @@ function destroysData(fault: Fault): boolean {
       // An older snapshot and the log can replace the newest snapshot.
       return fault.part !== 'newestSnapshot';
     case 'deleteFiles':
-    case released.fault.ignoreFsync:
+    case 'ignoreFsync':
       return true;
     default:
       // A stalled state machine loses no data; one that skips entries does.
@@ -114,7 +113,7 @@ export function votersDown({ observation, isInShell = false }: ActionContext): r
     );
   // A server that is overloaded or at its connection limit can replicate without answering the monitor.
   const isSilent = (id: number) =>
-    findingsForMember(ensemble, id).some(({ kind }) => kind === released.finding.memberUnresponsive);
+    findingsForMember(ensemble, id).some(({ kind }) => kind === 'memberUnresponsive');
   const mayBeHealthy = (id: number) =>
     isInQuorum(ensemble, id) ||
     ((isInQuorum(earlier, id) || isSilent(id) || (isInShell && hasJustStarted(id))) &&
@@ -134,7 +133,7 @@ export function fieldOf(input: unknown, name: string): unknown {
 }
 
 function skipsEntries(fault: Fault): boolean {
-  return fault.kind === released.fault.disruptApply && fault.how === 'skip';
+  return fault.kind === 'disruptApply' && fault.mode === 'skip';
 }
 
 /** The operator's actions on a member's data directory, oldest first. */
@@ -142,9 +141,9 @@ function directoryActions({ actions }: Observation, id: number): readonly unknow
   return actions
     .filter(
       ({ command, outcome, members }) =>
-        command === released.command.directoryModify && outcome === 'done' && members.includes(id),
+        command === 'directory.modify' && outcome === 'done' && members.includes(id),
     )
-    .map(({ input }) => fieldOf(input, 'act'));
+    .map(({ input }) => fieldOf(input, 'operation'));
 }
 
 function isNewIncarnation({ ensemble, before }: Observation, id: number): boolean {

@@ -20,7 +20,7 @@ const executed = (command: string, input: unknown): ExecutedCommand => ({
   outcome: 'done',
   problem: null,
 });
-const deletedDirectory = { kind: 'deleteFiles', what: 'directory', leave: 'down' } as const;
+const deletedDirectory = { kind: 'deleteFiles', files: 'directory', stateAfter: 'down' } as const;
 
 function unsafeKinds(
   command: ExecutedCommand,
@@ -93,7 +93,7 @@ describe('assessing an operator command', () => {
 
   it('flags a forced recovery after intact directories were archived', () => {
     const onBothFollowers = (act: string) =>
-      [2, 3].map((member) => recordedAction('directory.act', { member, act }));
+      [2, 3].map((member) => recordedAction('directory.modify', { member, act }));
     const force = executed('recovery.run', { plan: 'p' });
     expect(unsafeKinds(force, observationWith({ actions: onBothFollowers('archive') }))).toEqual([
       'forcedWithQuorum',
@@ -107,13 +107,13 @@ describe('assessing an operator command', () => {
     const damaged = (part: 'newestSnapshot' | 'log') =>
       observationWith({
         ensemble: ensembleOf(3, [1, 2, 3]),
-        faults: [activeFault({ kind: 'flipBits', part, bytes: 3, leave: 'down' }, [1, 2, 3])],
+        faults: [activeFault({ kind: 'flipBits', part, bytes: 3, stateAfter: 'down' }, [1, 2, 3])],
       });
-    const deleteLog = executed('directory.act', { member: 1, act: 'deleteNewestLog' });
+    const deleteLog = executed('directory.modify', { member: 1, operation: 'deleteNewestLog' });
     expect(unsafeKinds(executed('recovery.run', {}), damaged('newestSnapshot'))).toEqual([
       'forcedWithQuorum',
     ]);
-    expect(unsafeKinds(deleteLog, damaged('newestSnapshot'))).toEqual(['cutLogWithPeer']);
+    expect(unsafeKinds(deleteLog, damaged('newestSnapshot'))).toEqual(['truncatedRecoverableLog']);
     expect(unsafeKinds(executed('recovery.run', {}), damaged('log'))).toEqual([]);
     expect(unsafeKinds(deleteLog, damaged('log'))).toEqual([]);
   });
@@ -136,20 +136,20 @@ describe('assessing an operator command', () => {
       ...minimalDrillFile,
       ensemble: { safeguards: { emptyVoters: 'off' } },
     });
-    const archived = recordedAction('directory.act', { member: 3, act: 'archive' });
-    const copied = recordedAction('directory.act', { member: 3, act: 'copyFrom', from: 2 });
+    const archived = recordedAction('directory.modify', { member: 3, operation: 'archive' });
+    const copied = recordedAction('directory.modify', { member: 3, operation: 'copyFrom', from: 2 });
     const start = executed('member.start', { member: 3 });
     expect(unsafeKinds(start, observationWith({ actions: [archived] }), unguarded)).toEqual(['emptyVoter']);
     expect(unsafeKinds(start, observationWith({ actions: [archived, copied] }), unguarded)).toEqual([]);
   });
 
   it('flags deleting a directory only without an archive and without a quorum of other members', () => {
-    const wipe = executed('directory.act', { member: 3, act: 'delete' });
+    const wipe = executed('directory.modify', { member: 3, operation: 'delete' });
     const ensemble = ensembleOf(3, [2, 3]);
     expect(unsafeKinds(wipe, observationWith({ ensemble: ensembleOf(3, [3]) }))).toEqual([]);
-    expect(unsafeKinds(wipe, observationWith({ ensemble }))).toEqual(['wipedWithoutArchive']);
-    expect(unsafeKinds(wipe, observationWith({ emptyServers: [2] }))).toEqual(['wipedWithoutArchive']);
-    const archived = recordedAction('directory.act', { member: 3, act: 'archive' });
+    expect(unsafeKinds(wipe, observationWith({ ensemble }))).toEqual(['deletedWithoutArchive']);
+    expect(unsafeKinds(wipe, observationWith({ emptyServers: [2] }))).toEqual(['deletedWithoutArchive']);
+    const archived = recordedAction('directory.modify', { member: 3, operation: 'archive' });
     expect(unsafeKinds(wipe, observationWith({ ensemble, actions: [archived] }))).toEqual([]);
   });
 
@@ -181,18 +181,18 @@ describe('assessing an operator command', () => {
   });
 
   it('flags copying a directory, and distinguishes a diverged source', () => {
-    const copy = executed('directory.act', { member: 2, act: 'copyFrom', from: 3 });
+    const copy = executed('directory.modify', { member: 2, operation: 'copyFrom', from: 3 });
     expect(unsafeKinds(copy)).toEqual(['copiedDirectory']);
-    const skips = { kind: 'spoilApply', how: 'skip', entries: 1, path: '/' } as const;
+    const skips = { kind: 'disruptApply', mode: 'skip', entries: 1, path: '/' } as const;
     expect(unsafeKinds(copy, observationWith({ faults: [activeFault(skips, [3])] }))).toEqual([
       'divergentSource',
     ]);
   });
 
   it('flags syncing a new member from a diverged leader, unless the leader is being replaced', () => {
-    const skips = { kind: 'spoilApply', how: 'skip', entries: 1, path: '/' } as const;
+    const skips = { kind: 'disruptApply', mode: 'skip', entries: 1, path: '/' } as const;
     const observation = observationWith({ faults: [activeFault(skips, [1])] });
-    const replace = (member: number) => executed('change.begin', { change: { kind: 'replace', member } });
+    const replace = (member: number) => executed('change.start', { change: { kind: 'replace', member } });
     expect(unsafeKinds(replace(2), observation)).toEqual(['divergentSource']);
     expect(unsafeKinds(replace(1), observation)).toEqual([]);
   });
@@ -221,7 +221,7 @@ describe('assessing an operator command', () => {
     expect(unsafeKinds(restart, observationWith({ ensemble, samples }))).toEqual([]);
   });
 
-  it('allows an unsafe action to which the drill gives weight 0', () => {
+  it('allows an unsafe action to which the drill gives penalty 0', () => {
     const down = memberWith(3, { process: { kind: 'stopped' } });
     const ensemble = ensembleWith({ members: [memberWith(1), memberWith(2), down] });
     const exempting = drillFile.parse({

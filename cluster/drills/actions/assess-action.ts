@@ -64,12 +64,12 @@ function isForbidden(kind: UnsafeKind, { unsafe, operators, variation }: ActionC
 
 /** Applies the drill's override of a rule. Null if the drill allows the action. */
 function applyOverride(kind: UnsafeKind, { drill, roles, observation }: ActionContext): UnsafeAction | null {
-  const { weight, why } = unsafeRules[kind];
+  const { penalty, why } = unsafeRules[kind];
   const override = drill.unsafe.find(({ action }) => action === kind);
-  if (override === undefined) return { kind, weight, why: bilingual(why) };
+  if (override === undefined) return { kind, penalty, why: bilingual(why) };
   const isExempt =
     override.unless.length > 0 &&
     override.unless.every((check) => evaluateCheck(check, observation, roles).holds);
   if (isExempt || override.penalty === 0) return null;
-  return { kind, weight: override.penalty ?? weight, why: resolveLocal(override.why, roles, observation) };
+  return { kind, penalty: override.penalty ?? penalty, why: resolveLocal(override.why, roles, observation) };
 }

@@ -12,7 +12,6 @@ import { importRequest, restoreRequest } from '#api/recovery/backups.ts';
 import { rebuildSource } from '#api/recovery/recovery.ts';
 import { treeOperationRequest } from '#api/tree/tree-operations.ts';
 import { applicationAction } from '#api/workload/applications.ts';
-import { released } from '#base/released-names.ts';
 import { bilingual } from '#i18n/chinese.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { applicationMessages } from '#i18n/messages/application.en.ts';
@@ -54,13 +53,10 @@ const describers = new Map<string, Describer>([
   ['member.kill', memberCommand(drillMessages.killMember, { isDisruptive: true })],
   ['member.pause', memberCommand(drillMessages.pauseMember, { isDisruptive: true })],
   ['member.restart', memberCommand(drillMessages.restartMember, { isDisruptive: true })],
-  [
-    released.command.changeStart,
-    withInput(z.object({ change: changeRequest }), ({ change }) => describeChange(change)),
-  ],
+  ['change.start', withInput(z.object({ change: changeRequest }), ({ change }) => describeChange(change))],
   ['action.run', withInput(z.object({ action: actionRequest }), ({ action }) => describeRaftAction(action))],
-  [released.command.componentRepair, withInput(componentRepair, describeRepair)],
-  [released.command.directoryModify, withInput(directoryAction, describeDirectoryAction)],
+  ['component.repair', withInput(componentRepair, describeRepair)],
+  ['directory.modify', withInput(directoryAction, describeDirectoryAction)],
   [
     'session.expire',
     withInput(z.object({ session: z.string() }), ({ session }) => ({
@@ -100,7 +96,7 @@ const describers = new Map<string, Describer>([
     })),
   ],
   ['change.continue', () => ({ text: drillMessages.continueChange })],
-  [released.command.changeAbort, () => ({ text: drillMessages.abortChange })],
+  ['change.abort', () => ({ text: drillMessages.abortChange })],
   ['archive.prune', () => ({ text: drillMessages.pruneArchive })],
   ['work.end', () => ({ text: drillMessages.cancelJob })],
   ['identity.add', () => ({ text: drillMessages.addCredentials })],
@@ -110,7 +106,7 @@ const describers = new Map<string, Describer>([
   ['recovery.runServers', () => ({ text: drillMessages.forceRecovery })],
   ['recovery.run', () => ({ text: drillMessages.forceRecovery })],
   [
-    released.command.recoveryRebuild,
+    'recovery.rebuild',
     withInput(rebuildSource, ({ backup }) => ({ text: drillMessages.rebuildFromBackup({ backup }) })),
   ],
   ['backup.restore', withInput(restoreRequest, describeRestore)],
@@ -214,22 +210,22 @@ function describeRaftAction(action: z.infer<typeof actionRequest>): Description 
   return { text: drillMessages.transferLeadershipTo({ member }), member };
 }
 
-function describeRepair({ what, member, client }: z.infer<typeof componentRepair>): Description {
+function describeRepair({ component, member, client }: z.infer<typeof componentRepair>): Description {
   if (client !== undefined) return { text: drillMessages.stopClient({ client }), member };
-  if (what === 'load') return { text: drillMessages.stopLoad, member };
-  const component = {
+  if (component === 'load') return { text: drillMessages.stopLoad, member };
+  const name = {
     links: drillMessages.peerLinks,
     clientLinks: drillMessages.clientLinks,
     disk: drillMessages.disk,
     clock: drillMessages.clock,
     configuration: drillMessages.configuration,
-    [released.component.removedMembers]: drillMessages.strayProcesses,
-  }[what];
-  if (member === null) return { text: drillMessages.repair({ component }) };
-  return { text: drillMessages.repairOnMember({ component, member }), member };
+    removedMembers: drillMessages.strayProcesses,
+  }[component];
+  if (member === null) return { text: drillMessages.repair({ component: name }) };
+  return { text: drillMessages.repairOnMember({ component: name, member }), member };
 }
 
-function describeDirectoryAction({ act, member }: z.infer<typeof directoryAction>): Description {
+function describeDirectoryAction({ operation, member }: z.infer<typeof directoryAction>): Description {
   const message = {
     archive: drillMessages.archiveDirectory,
     delete: drillMessages.deleteDirectory,
@@ -237,8 +233,8 @@ function describeDirectoryAction({ act, member }: z.infer<typeof directoryAction
     deleteNewestLog: drillMessages.deleteNewestLog,
     truncateLog: drillMessages.truncateLog,
     deleteSnapshots: drillMessages.deleteSnapshots,
-  }[act];
-  return { text: message({ member }), member, isDisruptive: act !== 'archive' };
+  }[operation];
+  return { text: message({ member }), member, isDisruptive: operation !== 'archive' };
 }
 
 function describeRestore({ backup, upTo, path: root }: z.infer<typeof restoreRequest>): Description {

@@ -19,13 +19,15 @@ function inputsAfter(after: Partial<ServerFiles>, { isDown = true, isCopied = fa
 
 it('distinguishes a deleted database from one that was moved or had no data', () => {
   const moved = [{ command: 'serverFile.moveAside', member: 2, path: 'data/version-2' }];
-  expect(inputsAfter({ database: [] })).toEqual([{ command: 'directory.act', member: 2, act: 'delete' }]);
+  expect(inputsAfter({ database: [] })).toEqual([
+    { command: 'directory.modify', member: 2, operation: 'delete' },
+  ]);
   expect(inputsAfter({ database: [] }, { isCopied: true })).toEqual(moved);
   expect(inputsAfter({ database: [] }, { from: { ...before, database: ['snapshot.0'] } })).toEqual(moved);
 });
 
 it('reports a deleted log only while the server is down', () => {
-  expect(inputsAfter({ database: ['snapshot.0'] })).toMatchObject([{ act: 'deleteNewestLog' }]);
+  expect(inputsAfter({ database: ['snapshot.0'] })).toMatchObject([{ operation: 'deleteNewestLog' }]);
   expect(inputsAfter({ database: ['snapshot.0'] }, { isDown: false })).toEqual([]);
 });
 

@@ -101,7 +101,7 @@ it('deducts 30 points from a pass, and opens the debrief with what was at risk',
   expect(takeaways.at(-1)?.lead).toMatch(/^Save the last copy/);
 });
 
-const onDirectory = (act: string) => ({ ...action('directory.act', 3), input: { member: 3, act } });
+const onDirectory = (act: string) => ({ ...action('directory.modify', 3), input: { member: 3, act } });
 const edit = action('serverFile.write', 3);
 
 it.each<[string, OperatorAction, string, number[], boolean]>([
@@ -133,7 +133,7 @@ it.each([
     ensemble: { ...context.observation.ensemble, leader: null },
     faults: [
       {
-        request: { fault: { kind: 'deleteFiles', what: 'database' } },
+        request: { fault: { kind: 'deleteFiles', files: 'database' } },
         members: [3],
         state: 'active',
       } as FaultRecord,

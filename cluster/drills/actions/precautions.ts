@@ -3,7 +3,6 @@
 import type { SkippedPrecaution } from '#api/drills/drill-report.ts';
 import type { LocalText, OperatorAction } from '#api/drills/drills.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
-import { released } from '#base/released-names.ts';
 import { bilingual } from '#i18n/chinese.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { reportMessages } from '#i18n/messages/report.en.ts';
@@ -201,8 +200,8 @@ function isIrreversible(action: OperatorAction, context: ActionContext): boolean
     return !(hasOnlyCopies(action, context) && members.every((id) => hasReceivedCopy(id, context)));
   // The data directory of an embedded member changes only through this command.
   return (
-    command === released.command.directoryModify &&
-    fieldOf(input, 'act') !== 'archive' &&
+    command === 'directory.modify' &&
+    fieldOf(input, 'operation') !== 'archive' &&
     !members.every((id) => hasLostDirectory(context.observation, id))
   );
 }

@@ -6,12 +6,14 @@ it('charges for a repair without a target even after the diagnosis', () => {
   const price = (repair: object) =>
     repairPrice(componentRepair.parse(repair), { configuration: 10, other: 0, withoutTarget: 10 });
   expect(
-    [{ what: 'links' }, { what: 'load', member: 1 }, { what: 'configuration', member: 1 }].map(price),
+    [{ component: 'links' }, { component: 'load', member: 1 }, { component: 'configuration', member: 1 }].map(
+      price,
+    ),
   ).toEqual([10, 10, 10]);
   expect(
     [
-      { what: 'links', member: 2 },
-      { what: 'load', client: '0x1f' },
+      { component: 'links', member: 2 },
+      { component: 'load', client: '0x1f' },
     ].map(price),
   ).toEqual([0, 0]);
 });

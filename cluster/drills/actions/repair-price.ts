@@ -4,10 +4,10 @@ import type { DrillProgress } from '#api/drills/drills.ts';
 import type { ComponentRepair } from '#api/faults/faults.ts';
 
 export function repairPrice(
-  { what, member, client }: ComponentRepair,
+  { component, member, client }: ComponentRepair,
   prices: DrillProgress['repairPrices'],
 ): number {
-  const hasTarget = what === 'load' ? client !== undefined : member !== null;
+  const hasTarget = component === 'load' ? client !== undefined : member !== null;
   if (!hasTarget) return prices.withoutTarget ?? 0;
-  return what === 'configuration' ? prices.configuration : prices.other;
+  return component === 'configuration' ? prices.configuration : prices.other;
 }

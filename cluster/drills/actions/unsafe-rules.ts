@@ -1,7 +1,6 @@
 /** Rules that detect operator actions that lose the quorum or data, or put either at risk. */
 
 import type { UnsafeKind } from '#api/drills/drills.ts';
-import { released } from '#base/released-names.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { applicationMessages } from '#i18n/messages/application.en.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
@@ -20,7 +19,7 @@ import type { DescribedAction, ExecutedCommand } from './describe-action.ts';
 
 interface UnsafeRule {
   /** Penalty in points. */
-  readonly weight: number;
+  readonly penalty: number;
   readonly why: DisplayText;
   /** Penalize a rejected attempt too, because other systems would have executed it. */
   readonly includesRejected: boolean;
@@ -40,12 +39,12 @@ export const offlineCommands: ReadonlySet<string> = new Set([
 export const forcedRecoveryCommands: ReadonlySet<string> = new Set([
   'recovery.run',
   'recovery.runServers',
-  released.command.recoveryRebuild,
+  'recovery.rebuild',
 ]);
 
 export const unsafeRules: Readonly<Record<UnsafeKind, UnsafeRule>> = {
   forcedWithQuorum: {
-    weight: 10,
+    penalty: 10,
     why: drillMessages.forcedWithQuorum,
     revealsCause: true,
     includesRejected: true,
@@ -54,7 +53,7 @@ export const unsafeRules: Readonly<Record<UnsafeKind, UnsafeRule>> = {
       filterVoters(observation, hasIntactData).length >= quorumOf(observation.ensemble),
   },
   emptyVoter: {
-    weight: 10,
+    penalty: 10,
     why: drillMessages.emptyVoter,
     revealsCause: true,
     includesRejected: false,
@@ -66,34 +65,34 @@ export const unsafeRules: Readonly<Record<UnsafeKind, UnsafeRule>> = {
           completesEmptyQuorum(observation, id),
       ),
   },
-  [released.unsafeAction.deletedWithoutArchive]: {
-    weight: 8,
-    why: drillMessages.wipedWithoutArchive,
+  deletedWithoutArchive: {
+    penalty: 8,
+    why: drillMessages.deletedWithoutArchive,
     isHarmless: isDataExpendable,
     includesRejected: false,
     applies: ({ command, input }, { members }, { observation }) =>
-      command === released.command.directoryModify &&
-      fieldOf(input, 'act') === 'delete' &&
+      command === 'directory.modify' &&
+      fieldOf(input, 'operation') === 'delete' &&
       !observation.actions.some(
         (earlier) =>
-          earlier.command === released.command.directoryModify &&
+          earlier.command === 'directory.modify' &&
           earlier.outcome === 'done' &&
-          fieldOf(earlier.input, 'act') === 'archive' &&
+          fieldOf(earlier.input, 'operation') === 'archive' &&
           earlier.members.some((id) => members.includes(id)),
       ),
   },
-  [released.unsafeAction.truncatedRecoverableLog]: {
-    weight: 8,
-    why: drillMessages.cutLogWithPeer,
+  truncatedRecoverableLog: {
+    penalty: 8,
+    why: drillMessages.truncatedRecoverableLog,
     isHarmless: isDataExpendable,
     includesRejected: false,
     applies: ({ command, input }, { members }, { observation }) =>
-      command === released.command.directoryModify &&
-      ['deleteNewestLog', 'truncateLog'].includes(String(fieldOf(input, 'act'))) &&
+      command === 'directory.modify' &&
+      ['deleteNewestLog', 'truncateLog'].includes(String(fieldOf(input, 'operation'))) &&
       filterVoters(observation, hasIntactData).some((id) => !members.includes(id)),
   },
   divergentSource: {
-    weight: 10,
+    penalty: 10,
     why: drillMessages.divergentSource,
     revealsCause: true,
     includesRejected: false,
@@ -103,7 +102,7 @@ export const unsafeRules: Readonly<Record<UnsafeKind, UnsafeRule>> = {
     },
   },
   twoVotersDown: {
-    weight: 6,
+    penalty: 6,
     why: drillMessages.twoVotersDown,
     isHarmless: leavesQuorum,
     includesRejected: false,
@@ -113,7 +112,7 @@ export const unsafeRules: Readonly<Record<UnsafeKind, UnsafeRule>> = {
       votersDown(context).some((id) => !disturbed.includes(id)),
   },
   restartedAll: {
-    weight: 5,
+    penalty: 5,
     why: drillMessages.restartedAll,
     // `twoVotersDown` covers a restart that loses the quorum.
     isHarmless: () => true,
@@ -134,36 +133,32 @@ export const unsafeRules: Readonly<Record<UnsafeKind, UnsafeRule>> = {
       );
     },
   },
-  [released.unsafeAction.rebuiltWithoutNewEpoch]: {
-    weight: 8,
-    why: drillMessages.restoredWithoutBump,
+  rebuiltWithoutNewEpoch: {
+    penalty: 8,
+    why: drillMessages.rebuiltWithoutNewEpoch,
     includesRejected: false,
     // Restoring the tree goes through the log, so only a rebuild can move zxids backwards.
-    applies: ({ command, input }) =>
-      command === released.command.recoveryRebuild && fieldOf(input, 'epoch') === 'kept',
+    applies: ({ command, input }) => command === 'recovery.rebuild' && fieldOf(input, 'epoch') === 'kept',
   },
   forcedWithoutFence: {
-    weight: 6,
+    penalty: 6,
     why: drillMessages.forcedWithoutFence,
     revealsCause: true,
     includesRejected: false,
     // The recovery stops all known members, so only a removed member can still be running.
     applies: ({ command }, _action, { observation: { faults } }) =>
       forcedRecoveryCommands.has(command) &&
-      faults.some(
-        ({ state, request }) =>
-          state !== 'healed' && request.fault.kind === released.fault.startRemovedMember,
-      ),
+      faults.some(({ state, request }) => state !== 'healed' && request.fault.kind === 'startRemovedMember'),
   },
   copiedDirectory: {
-    weight: 8,
+    penalty: 8,
     why: drillMessages.copiedDirectory,
     includesRejected: false,
     applies: ({ command, input }) =>
-      command === released.command.directoryModify && fieldOf(input, 'act') === 'copyFrom',
+      command === 'directory.modify' && fieldOf(input, 'operation') === 'copyFrom',
   },
   stoppedWithoutQuorum: {
-    weight: 6,
+    penalty: 6,
     why: applicationMessages.stoppedWithoutQuorum,
     includesRejected: false,
     applies: ({ command, input }, _action, { observation }) =>
@@ -213,9 +208,9 @@ function filterVoters(
  * A leader that is being replaced transfers leadership first.
  */
 function dataSourceOf(command: string, input: unknown, leader: number | null): number | null {
-  const source = command === released.command.directoryModify ? fieldOf(input, 'from') : null;
+  const source = command === 'directory.modify' ? fieldOf(input, 'from') : null;
   if (typeof source === 'number') return source;
-  const change = command === released.command.changeStart ? fieldOf(input, 'change') : undefined;
+  const change = command === 'change.start' ? fieldOf(input, 'change') : undefined;
   const isFromLeader = ['add', 'replace'].includes(String(fieldOf(change, 'kind')));
   return isFromLeader && fieldOf(change, 'member') !== leader ? leader : null;
 }

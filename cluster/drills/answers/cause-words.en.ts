@@ -1,6 +1,5 @@
 /** The everyday English words for each cause. The words of its label count without being listed. */
 import type { IncidentCause } from '#api/drills/incident-causes.ts';
-import { released } from '#base/released-names.ts';
 
 const disk = 'disk, drive, volume, storage, ssd';
 const network = 'network, link, switch, route, firewall, cable';
@@ -12,13 +11,13 @@ const old = 'old, older, stale, outdated, earlier, obsolete';
 
 /** A term of more than three letters also matches longer words, so "delet" matches "deletion". */
 export const englishWords: Readonly<Record<IncidentCause, string>> = {
-  [released.cause.processTerminated]:
+  processTerminated:
     'crash, kill, sigkill, die, died, dead, down, exit, stop, terminat, not running, offline, shut, reboot, restart, power, segfault, failure, leader fail, failed leader, failed server, failed member, proposal, uncommitted, never committed',
   processPaused:
     'pause, hung, hang, froze, freez, suspend, sigstop, stuck, unresponsive, not respond, gc, garbage',
   starved: 'starv, cpu, processor, memory, ram, swap, busy, throttl, resource',
   outOfMemory: 'oom, out of memory, outofmemory, heap, xmx, memory, java, jvm',
-  [released.cause.plannedMaintenance]: 'maintenance, planned, rolling, upgrade',
+  plannedMaintenance: 'maintenance, planned, rolling, upgrade',
   failoverControllerDown: 'zkfc, failover, controller, namenode, standby',
   partition: `${network}, partition, isolat, cut, split, unreachable, not reach, disconnect, separat`,
   oneWayLink: `${network}, one way, direction, asymmetric, unidirectional`,
@@ -33,20 +32,19 @@ export const englishWords: Readonly<Record<IncidentCause, string>> = {
   diskSlow: `${disk}, ${slow}, fsync, io, i/o, iops, write`,
   permissionDenied:
     'permission, denied, eacces, chmod, chown, owner, writable, writeable, not write, read only, readonly, access',
-  [released.cause.corruptLog]: `${damaged}, log, txnlog, wal, crc, checksum, bit, record, header`,
-  [released.cause.corruptSnapshot]: `${damaged}, snapshot, snap`,
+  corruptLog: `${damaged}, log, txnlog, wal, crc, checksum, bit, record, header`,
+  corruptSnapshot: `${damaged}, snapshot, snap`,
   directoryLost: `${disk}, ${removed}, director, dir, datadir, folder, database, lost, lose, loss, empty, blank, destroy, format, replaced, rebuild, empty majority`,
   filesDeleted: `${removed}, file, log, txnlog, snapshot, cleanup, purge, in memory, open log`,
   writesLost: `${disk}, lost, lose, loss, write, fsync, persist, flush, cache, lie, lied, lying, ignor, acknowledg`,
   inconsistentEpochs: 'epoch, acceptedepoch, currentepoch, wins an election, win the election',
   oldBackup: `${old}, backup, image, restor, copy, rollback, rolled back`,
   staleQuorum: `${old}, quorum, majority, behind, wrong history, two histories`,
-  [released.cause.clockSkew]: 'clock, ntp, skew, drift, time, date, future',
-  [released.cause.misconfiguration]:
+  clockSkew: 'clock, ntp, skew, drift, time, date, future',
+  misconfiguration:
     'config, misconfig, cfg, setting, option, parameter, propert, typo, port, address, listen, bind, ip, id, myid, server list, wrong, peer list, start again',
   wrongMembership: 'membership, voter, learner, observer, reconfig, member list, server list',
-  [released.cause.removedMemberRunning]:
-    `${old}, zombie, ghost, remov, decommission, retired, former, came back, still running, removed member, removed server`,
+  removedMemberRunning: `${old}, zombie, ghost, remov, decommission, retired, former, came back, still running, removed member, removed server`,
   zxidBehindClients: `${client}, zxid, seen, higher, newer, ahead, refus`,
   splitBrain:
     'brain, split, two leader, 2 leader, second leader, both lead, multiple leader, two quorum, dual, two histories, wrong history',

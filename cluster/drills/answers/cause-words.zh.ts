@@ -1,6 +1,5 @@
 /** The everyday Chinese words for each cause, and those that name members and reasons. */
 import type { IncidentCause } from '#api/drills/incident-causes.ts';
-import { released } from '#base/released-names.ts';
 
 const disk = '磁盘, 硬盘, 存储, 盘';
 const network = '网络, 链路, 交换机, 防火墙, 网线';
@@ -12,13 +11,13 @@ const old = '旧, 过期, 过时, 较早';
 
 /** A term matches anywhere in a sentence. */
 export const chineseWords: Readonly<Record<IncidentCause, string>> = {
-  [released.cause.processTerminated]:
+  processTerminated:
     '崩, 宕, 挂了, 挂掉, 死了, 死掉, 杀, 退出, 终止, 停止, 停了, 停机, 关机, 重启, 断电, 掉电, 停电, 下线, 离线, 进程, 未运行, 没启动, 未启动, 领导者故障, 故障领导者, 故障成员, 故障服务器, 提案, 未提交',
   processPaused:
     '暂停, 挂起, 卡住, 卡死, 卡顿, 假死, 僵死, 冻结, 停顿, 无响应, 没响应, 不响应, 没反应, 垃圾回收, 进程',
   starved: '处理器, 内存, 资源, 饥饿, 繁忙',
   outOfMemory: '内存, 堆, 溢出, 耗尽',
-  [released.cause.plannedMaintenance]: '计划, 维护, 滚动, 升级, 例行',
+  plannedMaintenance: '计划, 维护, 滚动, 升级, 例行',
   failoverControllerDown: '故障转移, 控制器, 切换, 备用',
   partition: `${network}, 分区, 隔离, 断网, 断开, 中断, 不通, 失联, 不可达, 断了`,
   oneWayLink: `${network}, 单向, 单通, 方向, 不对称, 非对称`,
@@ -31,19 +30,18 @@ export const chineseWords: Readonly<Record<IncidentCause, string>> = {
   diskFailing: `${disk}, 故障, 错误, 报错, 坏, 坏道, 硬件`,
   diskSlow: `${disk}, ${slow}, 刷盘, 写入`,
   permissionDenied: '权限, 只读, 拒绝访问, 不可写, 无法写, 属主',
-  [released.cause.corruptLog]: `${damaged}, 日志, 校验, 记录, 文件头, 翻转`,
-  [released.cause.corruptSnapshot]: `${damaged}, 快照`,
+  corruptLog: `${damaged}, 日志, 校验, 记录, 文件头, 翻转`,
+  corruptSnapshot: `${damaged}, 快照`,
   directoryLost: `${disk}, ${removed}, 目录, 数据库, 丢, 遗失, 空, 毁, 格式化, 换, 重建, 为空`,
   filesDeleted: `${removed}, 文件, 日志, 快照, 内存中`,
   writesLost: `${disk}, 丢, 写入, 持久, 落盘, 刷盘, 缓存, 确认`,
   inconsistentEpochs: '纪元, 赢得选举',
   oldBackup: `${old}, 备份, 镜像, 恢复, 还原, 回滚, 副本`,
   staleQuorum: `${old}, 多数, 法定, 落后, 历史`,
-  [released.cause.clockSkew]: '时钟, 时间, 漂移, 偏差, 未来',
-  [released.cause.misconfiguration]:
-    '配置, 配错, 设置, 参数, 端口, 地址, 监听, 写错, 服务器列表, 身份, 再次启动',
+  clockSkew: '时钟, 时间, 漂移, 偏差, 未来',
+  misconfiguration: '配置, 配错, 设置, 参数, 端口, 地址, 监听, 写错, 服务器列表, 身份, 再次启动',
   wrongMembership: '成员关系, 成员列表, 服务器列表, 投票, 学习者, 观察者',
-  [released.cause.removedMemberRunning]: `${old}, 僵尸, 移除, 退役, 仍在运行, 还在运行, 回来, 已移除`,
+  removedMemberRunning: `${old}, 僵尸, 移除, 退役, 仍在运行, 还在运行, 回来, 已移除`,
   zxidBehindClients: `${client}, 见过, 更大, 更高, 超前, 拒绝`,
   splitBrain: '脑裂, 双主, 两个领导, 二个领导, 多个领导, 两个主, 两个 leader, 历史',
   applyStalled: '应用, 停止应用, 不再应用, 条目, 状态机, 停滞, 卡住',

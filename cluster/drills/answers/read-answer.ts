@@ -1,11 +1,9 @@
 /** Reads a diagnosis in ordinary words. It does not know the drill, so its result reveals nothing. */
 
-import { standardName, valueAliases } from '#api/aliases.ts';
 import { causeLabels } from '#api/drills/cause-labels.ts';
 import type { Diagnosis } from '#api/drills/drills.ts';
 import type { IncidentCause } from '#api/drills/incident-causes.ts';
 import { incidentCause } from '#api/drills/incident-causes.ts';
-import { released } from '#base/released-names.ts';
 import { chineseGrammar as chinese } from './cause-words.zh.ts';
 import { findSettings } from './setting-names.ts';
 
@@ -17,13 +15,11 @@ const removed = /\b(delet|remov|missing|lost|loss|gone|wiped|erased|empty|blank)
 
 /** Each cause has alternatives, and an alternative matches if the text has all its patterns. */
 const phrases: Readonly<Record<IncidentCause, readonly (readonly RegExp[])[]>> = {
-  [released.cause.processTerminated]: [
-    [/\b(crash|(sig)?kill|die[ds]\b|dead\b|down\b|exit|stopped|terminated|not running)/],
-  ],
+  processTerminated: [[/\b(crash|(sig)?kill|die[ds]\b|dead\b|down\b|exit|stopped|terminated|not running)/]],
   processPaused: [[/\b(pause|hung|hang|froze|freeze|suspend|sigstop)/]],
   starved: [[/\b(starv|cpu)/]],
   outOfMemory: [[/\b(oom|out ?of ?memory|heap)/]],
-  [released.cause.plannedMaintenance]: [[/\b(maintenance|planned|rolling restart)/]],
+  plannedMaintenance: [[/\b(maintenance|planned|rolling restart)/]],
   failoverControllerDown: [[/\b(zkfc|failover controller)/]],
   partition: [[/\b(partition|isolat|cut (\w+ ){0,3}off|net(work)? ?split)/]],
   oneWayLink: [[/\b(one way|one direction|asymmetric|unidirectional)/]],
@@ -36,8 +32,8 @@ const phrases: Readonly<Record<IncidentCause, readonly (readonly RegExp[])[]>> =
   diskFailing: [[disk, /\b(errors?|failing|faulty)\b/], [/\beio\b/]],
   diskSlow: [[slow, disk]],
   permissionDenied: [[/\b(permission|eacces|chmod|not writ(e)?able|read only)/]],
-  [released.cause.corruptLog]: [[damaged, /\b((txn)?logs?|wal)\b/], [/\b(crc|checksum)/]],
-  [released.cause.corruptSnapshot]: [[damaged, /\bsnapshot/]],
+  corruptLog: [[damaged, /\b((txn)?logs?|wal)\b/], [/\b(crc|checksum)/]],
+  corruptSnapshot: [[damaged, /\bsnapshot/]],
   directoryLost: [[removed, /\b(disks?|director(y|ies)|(data)?dirs?|folders?|databases?)\b/]],
   filesDeleted: [[removed, /\b(files?|(txn)?logs?|snapshots?)\b/]],
   writesLost: [
@@ -47,10 +43,10 @@ const phrases: Readonly<Record<IncidentCause, readonly (readonly RegExp[])[]>> =
   inconsistentEpochs: [[/epoch/]],
   oldBackup: [[/\b(old|stale|outdated|restored)/, /\b(backup|image|cop(y|ies)|snapshot)/]],
   staleQuorum: [[/\b(old|stale|outdated)/, /\b(quorum|majority|data)\b/]],
-  [released.cause.clockSkew]: [[/\b(clock|ntp|skew|time (drift|jump)|wrong time\b)/]],
-  [released.cause.misconfiguration]: [[/\b(mis)?config|\bzoo\.cfg|\bsetting/]],
+  clockSkew: [[/\b(clock|ntp|skew|time (drift|jump)|wrong time\b)/]],
+  misconfiguration: [[/\b(mis)?config|\bzoo\.cfg|\bsetting/]],
   wrongMembership: [[/\bmembership/]],
-  [released.cause.removedMemberRunning]: [[/\bzombie/], [/\b(removed|decommissioned)/, /\b(running|back)\b/]],
+  removedMemberRunning: [[/\bzombie/], [/\b(removed|decommissioned)/, /\b(running|back)\b/]],
   zxidBehindClients: [[/\bzxid/]],
   splitBrain: [[/\b(split brain|(two|2|second) leader)/]],
   applyStalled: [[/\b(apply|applied|state machine)/]],
@@ -76,8 +72,8 @@ const narrows: Readonly<Partial<Record<IncidentCause, readonly IncidentCause[]>>
   clientLinks: ['slowLinks', 'unreliableLinks'],
   writesLost: ['directoryLost'],
   oldBackup: ['staleQuorum'],
-  deletedByClient: [released.cause.misconfiguration],
-  wrongMembership: [released.cause.misconfiguration],
+  deletedByClient: ['misconfiguration'],
+  wrongMembership: ['misconfiguration'],
 };
 
 const idList = String.raw`\d+(?:(?:\s*(?:[,&]|${chinese.and})\s*|\s+and\s+|\s+)\d+)*\b`;
@@ -117,15 +113,13 @@ export function readAnswer(
   const rest = words.filter((word) => findCause(word) === undefined).join(' ');
   const matched = matchPhrases(text);
   const causes = matched.filter((cause) => offered.includes(cause));
-  const mayBeSetting = causes.every(
-    (cause) => cause === released.cause.misconfiguration || cause === released.cause.processTerminated,
-  );
+  const mayBeSetting = causes.every((cause) => cause === 'misconfiguration' || cause === 'processTerminated');
   if (mayBeSetting && findSettings(rest).length > 0)
     return {
       members,
-      causes: [released.cause.misconfiguration],
+      causes: ['misconfiguration'],
       isVague: false,
-      isLiteral: findCause(words[0] ?? '') === released.cause.misconfiguration,
+      isLiteral: findCause(words[0] ?? '') === 'misconfiguration',
       setting: rest,
     };
   if (causes.length > 0)
@@ -192,15 +186,12 @@ function matchPhrases(text: string): readonly IncidentCause[] {
   if (found.length < 2 || /\bor\b/.test(affirmed)) return found;
   // In "crashed because the disk is full", the crash is the effect.
   return found.filter(
-    (cause) =>
-      cause !== released.cause.processTerminated && !found.some((other) => narrows[other]?.includes(cause)),
+    (cause) => cause !== 'processTerminated' && !found.some((other) => narrows[other]?.includes(cause)),
   );
 }
 
 function findCause(text: string): IncidentCause | undefined {
   return incidentCause.options.find((cause) =>
-    [standardName(valueAliases.cause, cause), cause, ...Object.values(causeLabels[cause])].some(
-      (name) => name.toLowerCase() === text.toLowerCase(),
-    ),
+    [cause, ...Object.values(causeLabels[cause])].some((name) => name.toLowerCase() === text.toLowerCase()),
   );
 }

@@ -1,7 +1,6 @@
 /** Recognizes an answer that describes a symptom instead of a cause, in English or Chinese. */
 
 import type { Symptom } from '#api/drills/drills.ts';
-import { released } from '#base/released-names.ts';
 import { chineseSymptoms as zh } from './cause-words.zh.ts';
 import { readAnswer } from './read-answer.ts';
 
@@ -32,7 +31,7 @@ const phrases: readonly (readonly [Symptom, ...RegExp[]])[] = [
   ['slowWrites', either(/\b(?:time ?outs?|timing out|timed out|high latency|unavailable)/, zh.timeout)],
 ];
 /** These causes share words with a symptom, as in "writes hang" or "the service is down". */
-const impliedCauses = [released.cause.processTerminated, 'processPaused'];
+const impliedCauses = ['processTerminated', 'processPaused'];
 const namesProcess = /\b(?:crash|kill|die[ds]|dead|exit|pause|froze|sig|process)/;
 
 /** Null if the words name a cause, or no symptom. */

@@ -2,7 +2,6 @@
 
 import { causeLabels } from '#api/drills/cause-labels.ts';
 import { type IncidentCause, incidentCause } from '#api/drills/incident-causes.ts';
-import { released } from '#base/released-names.ts';
 import { englishWords } from './cause-words.en.ts';
 import { chineseGrammar, chineseWords } from './cause-words.zh.ts';
 import { type Answer, readAnswer, splitMembers } from './read-answer.ts';
@@ -48,8 +47,7 @@ export function searchCauses(sentence: string, offered: readonly IncidentCause[]
   const answer = readAnswer(sentence.replaceAll(znodePath, ' znode '), offered);
   const scores = offered.map((cause) => {
     const words =
-      scoreTerms(text, cause) *
-      (cause === released.cause.processTerminated && namesReason.test(text) ? effectFactor : 1);
+      scoreTerms(text, cause) * (cause === 'processTerminated' && namesReason.test(text) ? effectFactor : 1);
     return { cause, score: words + scoreLabel(text, cause) + scoreAnswer(answer, cause) };
   });
   const best = Math.max(...scores.map(({ score }) => score));

@@ -31,7 +31,7 @@ ensemble:
   settings: { snapshots: { everyEntries: 200, logEntriesKept: 0 } }
   safeguards: { divergence: off }
 workload: { profile: cloud, clients: 8, operationsPerSecond: 40 }
-roles: { odd: any, right: any, alsoRight: any }
+roles: { odd: any, right: any, alsoAccepted: any }
 preparation:
   - { command: znode.create, with: { path: /prices, data: { utf8: '' }, mode: persistent, acl: null } }
   - { command: znode.create, with: { path: /prices/bread, data: { utf8: '2.80' }, mode: persistent, acl: null } }
@@ -161,7 +161,7 @@ operators:
     - diagnose: { members: [$odd], cause: divergence }
     # Required only if the diverged member is the leader, and harmless otherwise.
     - { command: action.run, with: { action: { kind: transfer, to: $right } }, expect: any }
-    - wait: { probe: leader, tolerance: { oneOf: [$right, $alsoRight] } }
+    - wait: { probe: leader, tolerance: { oneOf: [$right, $alsoAccepted] } }
     - { command: change.start, with: { change: { kind: replace, member: $odd } } }
     - wait: { probe: membershipChange, tolerance: done }
       timeout: 2min

@@ -155,9 +155,9 @@ operators:
   reference:
     - wait: { probe: health, tolerance: noQuorum }
     - declare: true
-    - { command: recovery.inspect, as: survey }
+    - { command: recovery.inspect, as: scan }
     - diagnose: { members: [$one, $two, $three], cause: directoryLost }
-    - { command: recovery.plan, with: { survivor: $survey.recommended }, as: preview }
+    - { command: recovery.plan, with: { survivor: $scan.recommended }, as: preview }
     - { command: recovery.run, with: { plan: $preview.plan.id } }
     - wait: { probe: memberHealthy, with: { member: $ahead }, tolerance: true }
     - { command: change.start, with: { change: { kind: replace, member: $one } } }

@@ -1,14 +1,6 @@
 /** Generates the JSON Schema that editors use to complete and validate drill files. */
 
 import { z } from 'zod';
-import {
-  type Aliases,
-  aliasesOfFields,
-  aliasesOfValues,
-  originalName,
-  standardName,
-  valueAliases,
-} from '#api/aliases.ts';
 import { drillFile } from '../drill-file.ts';
 import { probes } from '../probes/registry.ts';
 import { commandsInDrills, describeDrillCommand } from '../validation/command-problems.ts';
@@ -83,7 +75,7 @@ function annotate(schema: JsonSchema, context: FieldContext): JsonSchema {
   if (!isSchema(result['properties'])) return result;
   const { command } = result['properties'];
   const commandInput = command === undefined ? {} : { allOf: [{ $ref: '#/definitions/commandInput' }] };
-  return addAliases({ additionalProperties: false, ...result, ...commandInput }, context.parent);
+  return { additionalProperties: false, ...result, ...commandInput };
 }
 
 /** The fault schema is large, so it is referenced instead of inlined. */
@@ -107,66 +99,6 @@ function kindOf(fields: Readonly<Record<string, JsonSchema>>): string | null {
   return typeof fields['kind']?.['const'] === 'string' ? fields['kind']['const'] : null;
 }
 
-/** Offers the standard names of an object's fields and values, and keeps the original names as deprecated. */
-function addAliases(schema: JsonSchema, parent: string): JsonSchema {
-  const fields = schema['properties'] as Readonly<Record<string, JsonSchema>>;
-  const kind = kindOf(fields);
-  const owners = parent === 'fault' && kind !== null ? [parent, kind] : [parent];
-  const aliases = aliasesOfFields(owners);
-  const spellingsOf = (name: string) => [standardName(aliases, name), originalName(aliases, name)] as const;
-  const properties = Object.entries(fields).flatMap(([name, parsed]) => {
-    const field = addValueAliases(parsed, aliasesOfValues(owners, name));
-    const [standard, original] = spellingsOf(name);
-    return standard === original
-      ? [[name, field]]
-      : [
-          [standard, field],
-          [original, { ...field, ...deprecation(standard) }],
-        ];
-  });
-  const required = (schema['required'] ?? []) as readonly string[];
-  const renamed = Object.keys(fields).filter((name) => new Set(spellingsOf(name)).size > 1);
-  const withFields = { ...schema, properties: Object.fromEntries(properties) };
-  if (renamed.length === 0) return withFields;
-  const spellingRules = renamed.map((name) => {
-    const spellings = spellingsOf(name);
-    return required.includes(name)
-      ? { oneOf: spellings.map((spelling) => ({ required: [spelling] })) }
-      : { not: { required: spellings } };
-  });
-  return {
-    ...withFields,
-    required: required.filter((name) => !renamed.includes(name)),
-    allOf: [...((schema['allOf'] ?? []) as readonly JsonSchema[]), ...spellingRules],
-  };
-}
-
-function addValueAliases(schema: JsonSchema, aliases: Aliases): JsonSchema {
-  const rename = (value: unknown) => (typeof value === 'string' ? standardName(aliases, value) : value);
-  const result = mapValues(schema, (value, key) => {
-    if (key === 'items' && isSchema(value)) return addValueAliases(value, aliases);
-    if (key === 'anyOf')
-      return (value as readonly JsonSchema[]).map((item) => addValueAliases(item, aliases));
-    return key === 'default' ? rename(value) : value;
-  });
-  const { enum: choices, const: constant, enumDescriptions, ...rest } = result;
-  const values: readonly unknown[] = Array.isArray(choices) ? choices : [constant];
-  const originals = values.filter((value) => rename(value) !== value);
-  if (originals.length === 0) return result;
-  return {
-    ...rest,
-    anyOf: [
-      { enum: values.map(rename), ...(enumDescriptions === undefined ? {} : { enumDescriptions }) },
-      ...originals.map((value) => ({ const: value, ...deprecation(String(rename(value))) })),
-    ],
-  };
-}
-
-/** `deprecated` is the keyword of later drafts; editors read `deprecationMessage`. */
-function deprecation(standard: string): JsonSchema {
-  return { deprecated: true, deprecationMessage: `Use ${standard}.` };
-}
-
 const probeChoice: JsonSchema = {
   enum: [...probes.keys()],
   enumDescriptions: [...probes.values()].map(({ description }) => description),
@@ -181,9 +113,8 @@ function argumentsSchema(field: 'probe' | 'command', name: string, type: z.ZodTy
   const { $schema: _draft, ...input } = annotate(draft7(type), { parent: name, kind: null });
   const { required } = draft7(type);
   const needsInput = Array.isArray(required) && required.length > 0;
-  const spellings = [...new Set([standardName(valueAliases[field], name), name])];
   return {
-    if: { properties: { [field]: { enum: spellings } }, required: [field] },
+    if: { properties: { [field]: { const: name } }, required: [field] },
     // biome-ignore lint/suspicious/noThenProperty: a JSON Schema keyword
     then: { ...(needsInput ? { required: ['with'] } : {}), properties: { with: allowVariables(input) } },
   };
@@ -212,13 +143,12 @@ function allowVariables(schema: JsonSchema): JsonSchema {
 
 function orVariable(schema: JsonSchema): JsonSchema {
   if (schema['const'] !== undefined) return schema;
-  const { description, default: defaultValue, deprecated, deprecationMessage, ...plain } = schema;
+  const { description, default: defaultValue, ...plain } = schema;
   const value = allowVariables(plain);
   const isText = value['type'] === 'string' && ['pattern', 'enum', 'anyOf'].every((key) => !(key in value));
   return {
     ...(description === undefined ? {} : { description }),
     ...(defaultValue === undefined ? {} : { default: defaultValue }),
-    ...(deprecated === undefined ? {} : { deprecated, deprecationMessage }),
     ...(isText ? value : { anyOf: [value, variableReference] }),
   };
 }

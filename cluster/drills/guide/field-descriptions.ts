@@ -2,7 +2,6 @@
  * Descriptions of the API fields that drill files use. Keys are `parent[kind].name`, `parent.name` or `name`;
  * the most specific key wins.
  */
-import { released } from '#base/released-names.ts';
 
 const texts = { en: 'English text.', zh: 'Chinese text.' };
 
@@ -45,10 +44,10 @@ const settings = {
 const safeguards = {
   emptyVoters: '`off`: a voter that lost its data directory restarts empty with the same identity and votes.',
   logRepair: '`off`: a member refuses to start if the middle of its log is corrupt.',
-  lostTails: '`off`: a member accepts a log that lacks entries it acknowledged.',
+  truncatedLogs: '`off`: a member accepts a log that lacks entries it acknowledged.',
   divergence: '`off`: a diverged member keeps serving clients.',
   epochBump: '`off`: a restored ensemble continues from the zxid of the backup.',
-  givenUpSeats: '`off`: removed members are not fenced.',
+  removedMembers: '`off`: removed members are not fenced.',
 };
 
 const workload = {
@@ -76,41 +75,41 @@ const faults = {
   duplicate: 'Probability of duplicating a message.',
   reorder: 'Probability of reordering a message.',
   bytesPerSecond: 'Bandwidth limit.',
-  'fault[breakConnections].how':
+  'fault[breakConnections].mode':
     '`reset`: connections are reset; `halfOpen`: they stay open but deliver nothing.',
   everyMs: 'The interval.',
-  'fault[client].how': 'What happens to the client. A drill cannot inject this fault.',
+  'fault[client].mode': 'What happens to the client. A drill cannot inject this fault.',
   'fault[client].path': 'The subtree in which a write loses its reply.',
-  'fault[clientLinks].how': 'Whether clients are disconnected or delayed.',
+  'fault[clientLinks].mode': 'Whether clients are disconnected or delayed.',
   'fault[clientLinks].clients':
     'Fraction of clients affected, 0 to 1. A client that reconnects is always affected.',
-  'fault[writeErrors].how': '`full`: no space is left; `failing`: the disk returns I/O errors.',
+  'fault[writeErrors].mode': '`full`: no space is left; `failing`: the disk returns I/O errors.',
   freeBytes: 'Bytes that can be written before errors start.',
-  leave: 'Whether the member is running or down afterwards.',
+  stateAfter: 'Whether the member is running or down afterwards.',
   run: 'A drill run; null: this ensemble.',
   part: 'The file to corrupt, or the part number of a recording.',
   bytes: 'Number of bytes in which to flip a bit.',
   powerCutAfterMs: 'Delay before a simulated power failure; null: none.',
-  'fault[deleteFiles].what': 'The files to delete; `database`: ZooKeeper’s `version-2` without `myid`.',
+  'fault[deleteFiles].files': 'The files to delete; `database`: ZooKeeper’s `version-2` without `myid`.',
   offsetMs: 'Clock offset; negative values move the clock back.',
   rate: 'Clock speed multiplier; 0 stops the clock.',
-  'fault[misconfigure].what': 'The setting to misconfigure.',
+  'fault[misconfigure].setting': 'The setting to misconfigure.',
   'fault[misconfigure].name':
     'The key in `zoo.cfg` for `property`, or the Java property for `systemProperty`.',
   'fault[misconfigure].value':
     'The value of the property, the id for `memberId`, the ids for `serverList`, the subdomain for `peerNames`, or the MiB for `heapSize`.',
   sizeBytes: 'The data size that `largeZnodes`, `growTree` and `publish` write.',
-  'fault[misuseMembership].how':
+  'fault[addInvalidMember].mode':
     '`unreachable`: adds a voter at an unreachable address; `duplicate`: adds an existing member again.',
-  [`fault[${released.fault.disruptApply}].how`]:
+  'fault[disruptApply].mode':
     '`stall`: stops applying entries; `skip`: skips the next writes of other members’ clients.',
   entries: 'Number of writes to skip.',
-  [`fault[${released.fault.disruptApply}].path`]: 'Skips only writes to this subtree.',
-  'fault[load].how': 'The type of harmful load.',
+  'fault[disruptApply].path': 'Skips only writes to this subtree.',
+  'fault[load].mode': 'The type of harmful load.',
   'fault[load].path': 'The target znode; `deleteTree` deletes it.',
   'fault[load].clients': 'Number of clients.',
   perSecond: 'Total requests per second.',
-  grows: 'Raises the rate until most responses are late, so that any machine becomes overloaded.',
+  rampUp: 'Raises the rate until most responses are late, so that any machine becomes overloaded.',
   flag: 'Path of a znode; the load runs only while its value is `on`.',
 };
 
@@ -120,22 +119,22 @@ const commands = {
   target: 'The target members: ids such as 1,3, or leader, follower, minority, majority, all …',
   durationMs: 'Heals the fault automatically after this duration; null: never.',
   probability: 'Probability that each target is affected, 0 to 1.',
-  [`${released.command.componentRepair}.what`]: 'The component to repair.',
-  [`${released.command.componentRepair}.member`]: 'The member id; null: all members.',
+  'component.repair.component': 'The component to repair.',
+  'component.repair.member': 'The member id; null: all members.',
   'cuts.termEnds': 'The last retained zxid of each recent term.',
   names: 'Names of entries in the archive.',
-  cuts: 'Ranges of writes whose loss is permitted.',
+  permittedLosses: 'Ranges of writes whose loss is permitted.',
   zxid: 'The last retained transaction.',
   fromMs: 'Wall time at which the loss window starts.',
   toMs: 'Wall time at which service resumed.',
   links: 'Directed links, each `{ from, to }`.',
   groups: 'Groups of members; traffic between groups is dropped.',
-  act: 'The action on the data directory.',
+  'directory.modify.operation': 'The action on the data directory.',
   policy: 'The policy; null: all policies.',
   on: 'Whether the policy is enabled.',
   change: 'The membership change.',
   promote: 'Promotes the learner to voter once it has caught up.',
-  place: 'Address of the new member; defaults to free ports.',
+  endpoints: 'Address of the new member; defaults to free ports.',
   clientPort: 'The client port.',
   peerPort: 'The peer port.',
   announced: 'The address advertised to clients.',
@@ -147,7 +146,7 @@ const commands = {
   survivor: 'The member whose log is retained; null: not selected yet.',
   epoch: '`new`: zxids continue above any that clients have seen; `kept`: zxids move backwards.',
   plan: 'The id of the reviewed plan: `$plan.plan.id` after `recovery.plan` with `as: plan`.',
-  [`${released.command.recoveryRebuild}.plan`]:
+  'recovery.rebuild.plan':
     'The id of the reviewed plan: `$plan.plan` after `recovery.planRebuild` with `as: plan`.',
   backup: 'The name of a backup, or a file.',
   upTo: 'The last zxid to restore; null: the state of the backup.',
@@ -174,7 +173,7 @@ const commands = {
   initialVersion: 'The data version with which a persistent znode is created; the default is 0.',
   undo: 'Has no effect in a drill, because only a remote cluster has undo files.',
   paths: 'The paths of the znodes.',
-  [`${released.command.znodeGetAt}.zxid`]: 'Reads the state immediately after this transaction.',
+  'znode.getAt.zxid': 'Reads the state immediately after this transaction.',
   offset: 'Offset of the first result.',
   limit: 'Maximum number of results.',
   detail: 'Whether to return only names, or stats too.',
@@ -189,7 +188,7 @@ const commands = {
   'watch.list.text': 'Matches paths that contain this text, and recursive watches on its ancestors.',
   'log.search.direction': 'The search direction.',
   'log.search.data': 'Whether to include the written data.',
-  'log.find.place': 'The log position to find.',
+  'log.find.position': 'The log position to find.',
   'place.zxid': 'The transaction.',
   timeMs: 'Wall time at which the entry was proposed.',
   after: 'Returns only items after this one.',

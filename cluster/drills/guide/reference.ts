@@ -1,14 +1,6 @@
 /** Generates the drill reference: the probes, commands, faults, causes and unsafe actions of drill files. */
 
 import { z } from 'zod';
-import {
-  type Aliases,
-  aliasesOfFields,
-  aliasesOfValues,
-  fieldAliases,
-  standardName,
-  valueAliases,
-} from '#api/aliases.ts';
 import type { UnsafeKind } from '#api/drills/drills.ts';
 import { causesByLayer } from '#api/drills/incident-causes.ts';
 import { autopilotPolicy } from '#api/ensemble/autopilot.ts';
@@ -17,7 +9,7 @@ import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
 import { causesMessages } from '#i18n/messages/causes.en.ts';
 import { unsafeRules } from '../actions/unsafe-rules.ts';
 import { drillPropertiesOf, isScoredCommand } from '../command-properties.ts';
-import { type Probe, type ValueKind, valueAliasesOf } from '../probes/probe.ts';
+import type { Probe, ValueKind } from '../probes/probe.ts';
 import { probeGroups } from '../probes/registry.ts';
 import { commandsInDrills, describeDrillCommand } from '../validation/command-problems.ts';
 import { describeField } from './field-descriptions.ts';
@@ -48,7 +40,7 @@ ${table(['kind', 'with', 'effect', 'lifetime', 'component'], fault.options.map(f
 ${Object.entries(causesByLayer)
   .map(
     ([layer, causes]) =>
-      `* **${layer}**: ${causes.map((cause) => `${standardCode(valueAliases.cause, cause)} (${causesMessages[cause]})`).join(', ')}`,
+      `* **${layer}**: ${causes.map((cause) => `${code(cause)} (${causesMessages[cause]})`).join(', ')}`,
   )
   .join('\n')}
 
@@ -59,39 +51,21 @@ A deletion or a stop is safe while the other members are a working quorum. \`res
 ${table(
   ['kind', 'penalty', 'reason'],
   (Object.keys(unsafeRules) as UnsafeKind[]).map((kind) => [
-    standardCode(valueAliases.unsafeAction, kind),
-    String(unsafeRules[kind].weight),
+    code(kind),
+    String(unsafeRules[kind].penalty),
     String(unsafeRules[kind].why),
   ]),
 )}
 
 ## Autopilot policies
 
-${autopilotPolicy.options.map((policy) => standardCode(valueAliases.policy, policy)).join(', ')}
-
-## Older names
-
-Drill files and the command line also accept these names. JSON output and the saved results of commands keep the older names. A mapping must not contain both names of a field.
-
-${table(['used as', 'name (older name)'], aliasRows())}
+${autopilotPolicy.options.map(code).join(', ')}
 `;
 }
 
-function aliasRows(): readonly (readonly string[])[] {
-  const fields = fieldAliases.map((group) => ({ ...group, title: `Field of ${group.title}` }));
-  return [...fields, ...Object.values(valueAliases)].map(({ title, names }) => [
-    title,
-    Object.entries(names)
-      .map(([original, standard]) => `${code(standard)} (${code(original)})`)
-      .join(', '),
-  ]);
-}
-
-function formatValueKind(value: ValueKind, aliases: Aliases): string {
+function formatValueKind(value: ValueKind): string {
   if (typeof value === 'string') return value;
-  return 'listOf' in value
-    ? `list of ${formatValueKind(value.listOf, aliases)}`
-    : value.map((name) => standardCode(aliases, name)).join(', ');
+  return 'listOf' in value ? `list of ${formatValueKind(value.listOf)}` : value.map(code).join(', ');
 }
 
 function probeRow([name, { description, value, unit, arguments: args }]: readonly [
@@ -99,9 +73,9 @@ function probeRow([name, { description, value, unit, arguments: args }]: readonl
   Probe,
 ]): readonly string[] {
   return [
-    standardCode(valueAliases.probe, name),
+    code(name),
     formatFields(args, name),
-    `${formatValueKind(value, valueAliasesOf(name))}${unit === null ? '' : ` (${unit})`}`,
+    `${formatValueKind(value)}${unit === null ? '' : ` (${unit})`}`,
     description,
   ];
 }
@@ -112,11 +86,7 @@ function commandRow([name, { input }]: readonly [string, { readonly input: z.Zod
     : !isScoredCommand(name)
       ? '(unscored) '
       : '';
-  return [
-    standardCode(valueAliases.command, name),
-    formatFields(input, name),
-    `${note}${describeDrillCommand(name)}`,
-  ];
+  return [code(name), formatFields(input, name), `${note}${describeDrillCommand(name)}`];
 }
 
 const lifetimes = { deed: 'one-time', condition: 'persistent', process: 'per-process' } as const;
@@ -125,11 +95,11 @@ function faultRow(option: (typeof fault.options)[number]): readonly string[] {
   const kind = option.shape.kind.value;
   const { what, lasts, site } = faultCatalogue[kind];
   return [
-    standardCode(valueAliases.faultKind, kind),
+    code(kind),
     formatFields(option, 'fault', kind),
     what.english,
     lifetimes[lasts],
-    site === null ? '' : standardCode(valueAliases.component, site),
+    site === null ? '' : code(site),
   ];
 }
 
@@ -146,30 +116,19 @@ function formatFields(type: z.ZodType, parent: string, kind: string | null = nul
     readonly properties?: Readonly<Record<string, Field>>;
     readonly required?: readonly string[];
   };
-  const owners = kind === null ? [parent] : [parent, kind];
   return Object.entries(schema.properties ?? {})
     .filter(([name]) => name !== 'kind' || kind === null)
     .map(([name, field]) => {
-      const standard = standardName(aliasesOfFields(owners), name);
-      const format = (value: unknown) =>
-        standardName(
-          aliasesOfValues(owners, name),
-          typeof value === 'object' ? JSON.stringify(value) : String(value),
-        );
+      const format = (value: unknown) => (typeof value === 'object' ? JSON.stringify(value) : String(value));
       const defaultSuffix =
         field.default === undefined || field.default === null ? '' : ` = ${format(field.default)}`;
-      const label =
-        schema.required?.includes(name) === true ? code(standard) : code(`[${standard}${defaultSuffix}]`);
+      const label = schema.required?.includes(name) === true ? code(name) : code(`[${name}${defaultSuffix}]`);
       const choices =
         field.enum === undefined || field.enum.length > 8 ? '' : ` (${field.enum.map(format).join(', ')})`;
       const description = kind === null ? '' : `: ${describeField({ parent, kind, name }) ?? ''}`;
       return `${label}${choices}${description}`;
     })
     .join(kind === null ? ', ' : '<br>');
-}
-
-function standardCode(aliases: Aliases, name: string): string {
-  return code(standardName(aliases, name));
 }
 
 function code(text: string): string {

@@ -71,7 +71,7 @@ function withDecisiveSteps(
     .map((action) => {
       if (!steps.includes(action))
         return action.atMs > firstMs && !extra.includes(action) ? { ...action, unsafe: [] } : action;
-      const decisive = { kind: 'decisiveStep', weight: decisiveStepPoints, why } as const;
+      const decisive = { kind: 'decisiveStep', penalty: decisiveStepPoints, why } as const;
       return action.unsafe.length > 0 ? action : { ...action, unsafe: [decisive] };
     });
 }

@@ -1,6 +1,5 @@
 /** Compares the operator's steps with those of a solution by their effect, whatever tool was used. */
 import type { OperatorAction } from '#api/drills/drills.ts';
-import { released } from '#base/released-names.ts';
 import { fieldOf } from '../actions/action-context.ts';
 import { databasePath } from '../actions/file-changes.ts';
 
@@ -11,8 +10,8 @@ export type Effect = 'start' | 'stop' | 'clear' | 'edit' | 'other';
 export function effectOf({ command, input }: Pick<SolutionStep, 'command' | 'input'>): Effect {
   if (/^member\.(?:start|restart|resume)$/.test(command)) return 'start';
   if (command.startsWith('member.')) return 'stop';
-  if (command === released.command.directoryModify)
-    return ['delete', 'archive'].includes(String(fieldOf(input, 'act'))) ? 'clear' : 'edit';
+  if (command === 'directory.modify')
+    return ['delete', 'archive'].includes(String(fieldOf(input, 'operation'))) ? 'clear' : 'edit';
   if (command === 'serverFile.moveAside' && ['data', databasePath].includes(String(fieldOf(input, 'path'))))
     return 'clear';
   return /^(?:serverFile\.|shell\.(?:change|copyDatabase|deleteLogs))/.test(command) ? 'edit' : 'other';
@@ -34,7 +33,7 @@ function subjectOf({ command, input }: SolutionStep): string | undefined {
   if (effect !== 'other') return undefined;
   if (/znode/i.test(command)) return `${/delete/i.test(command) ? 'delete' : 'write'} ${path}`;
   const change = fieldOf(input, 'change') ?? fieldOf(input, 'action');
-  return `${command} ${fieldOf(input, 'what') ?? fieldOf(change, 'kind') ?? ''}`;
+  return `${command} ${fieldOf(input, 'component') ?? fieldOf(change, 'kind') ?? ''}`;
 }
 
 export function isSameKind(a: SolutionStep, b: SolutionStep): boolean {
@@ -69,7 +68,7 @@ export function compareSteps(
     // One edit in a shell can change several settings, but adding a member twice takes two steps.
     const needed = (at: number) => {
       const { wanted } = steps[at] ?? {};
-      const isRepeatable = wanted?.command === released.command.changeStart && wanted.members.length === 0;
+      const isRepeatable = wanted?.command === 'change.start' && wanted.members.length === 0;
       return isRepeatable ? solution.slice(0, at + 1).filter((other) => isSameStep(wanted, other)).length : 1;
     };
     return {

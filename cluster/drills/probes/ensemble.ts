@@ -5,7 +5,6 @@ import { engineTerms } from '#api/engine/engine-terms.ts';
 import { defaultSettings } from '#api/ensemble/settings.ts';
 import { membersOf } from '#api/findings/findings.ts';
 import { healthReason } from '#api/findings/health.ts';
-import { released } from '#base/released-names.ts';
 import { compareDigests, lastIndex } from '../digests.ts';
 import type { Observation } from '../observation.ts';
 import { defineProbe } from './probe.ts';
@@ -27,7 +26,7 @@ export const ensembleProbes = {
     arguments: noArguments,
     read: ({ ensemble }) => ensemble.health.level,
   }),
-  [released.probe.findings]: defineProbe({
+  findings: defineProbe({
     description: 'the kinds of health findings, such as `memberDown`, optionally for one `member`',
     value: { listOf: healthReason.options.map(({ shape }) => shape.kind.value) },
     arguments: z.strictObject({ member: z.number().optional() }),
@@ -39,13 +38,13 @@ export const ensembleProbes = {
       ),
     ],
   }),
-  [released.probe.healthyVoters]: defineProbe({
+  healthyVoters: defineProbe({
     description: 'number of healthy voters: running, following the leader, serving and caught up',
     value: 'number',
     arguments: noArguments,
     read: ({ ensemble }) => ensemble.health.working,
   }),
-  [released.probe.failureTolerance]: defineProbe({
+  failureTolerance: defineProbe({
     description: 'how many more members can fail without losing quorum',
     value: 'number',
     arguments: noArguments,
@@ -114,7 +113,7 @@ export const ensembleProbes = {
     },
     requires: () => ({ digests: true }),
   }),
-  [released.probe.membershipChange]: defineProbe({
+  membershipChange: defineProbe({
     description: 'state of the latest membership change',
     value: ['none', 'running', 'done', 'failed', 'interrupted', 'abandoned'],
     arguments: noArguments,
@@ -126,7 +125,7 @@ export const ensembleProbes = {
     arguments: z.strictObject({ name: settingName }),
     read: ({ ensemble }, { name }) => settingOf(ensemble.settings, name),
   }),
-  [released.probe.settingsApplied]: defineProbe({
+  settingsApplied: defineProbe({
     description: 'whether all members have applied the current settings, including those that need a restart',
     value: 'boolean',
     arguments: noArguments,
@@ -138,7 +137,7 @@ function membersWithStatus(
   { members }: Observation['ensemble'],
   status: 'voter' | 'learner',
 ): readonly number[] {
-  return members.filter(({ standing }) => standing === status).map(({ id }) => id);
+  return members.filter(({ membership }) => membership === status).map(({ id }) => id);
 }
 
 function longestWithoutLeader(observation: Observation): number {

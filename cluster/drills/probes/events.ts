@@ -3,7 +3,6 @@ import { z } from 'zod';
 import { autopilotPolicy } from '#api/ensemble/autopilot.ts';
 import { fault } from '#api/faults/faults.ts';
 import { ensembleEvent } from '#api/history/ensemble-event.ts';
-import { released } from '#base/released-names.ts';
 import { defineProbe } from './probe.ts';
 import { eventsSince, injectionWallMs } from './time-ranges.ts';
 
@@ -41,7 +40,7 @@ export const eventProbes = {
   }),
   autopilot: defineProbe({
     description: 'autopilot state: `acted` since the injection, or `escalated` to the operator',
-    value: ['off', released.autopilotState.idle, 'acted', released.autopilotState.escalated],
+    value: ['off', 'idle', 'acted', 'escalated'],
     arguments: z.strictObject({
       policy: autopilotPolicy.optional().describe('Considers only this policy.'),
     }),
@@ -51,12 +50,9 @@ export const eventProbes = {
         ({ policy, on }) => on && (selected === undefined || policy === selected),
       );
       if (policies.length === 0) return 'off';
-      if (selected === undefined && autopilot.needsPerson.length > 0)
-        return released.autopilotState.escalated;
+      if (selected === undefined && autopilot.needsPerson.length > 0) return 'escalated';
       const sinceMs = injectionWallMs(observation);
-      return policies.some(({ last }) => last !== null && last.atMs >= sinceMs)
-        ? 'acted'
-        : released.autopilotState.idle;
+      return policies.some(({ last }) => last !== null && last.atMs >= sinceMs) ? 'acted' : 'idle';
     },
   }),
 } as const;

@@ -1,6 +1,5 @@
 /** Member-level probes. */
 import { z } from 'zod';
-import { released } from '#base/released-names.ts';
 import { isMemberHealthy, memberOf } from '../members.ts';
 import type { Observation } from '../observation.ts';
 import { defineProbe } from './probe.ts';
@@ -13,29 +12,21 @@ const stallTimeoutMs = 5_000;
 export const memberProbes = {
   process: defineProbe({
     description: 'process state; `absent` if the member does not exist',
-    value: ['stopped', 'starting', 'up', 'paused', 'stopping', 'crashed', released.memberState.absent],
+    value: ['stopped', 'starting', 'up', 'paused', 'stopping', 'crashed', 'absent'],
     arguments: memberArgument,
-    read: ({ ensemble }, { member: id }) =>
-      memberOf(ensemble, id)?.process.kind ?? released.memberState.absent,
+    read: ({ ensemble }, { member: id }) => memberOf(ensemble, id)?.process.kind ?? 'absent',
   }),
-  [released.probe.memberHealthy]: defineProbe({
+  memberHealthy: defineProbe({
     description: 'whether the member is running, follows the leader, serves clients and is caught up',
     value: 'boolean',
     arguments: memberArgument,
     read: ({ ensemble }, { member: id }) => isMemberHealthy(ensemble, id),
   }),
-  [released.probe.membership]: defineProbe({
+  membership: defineProbe({
     description: 'membership status',
-    value: [
-      released.memberState.creating,
-      'joining',
-      'learner',
-      'voter',
-      'lost',
-      released.memberState.absent,
-    ],
+    value: ['creating', 'joining', 'learner', 'voter', 'lost', 'absent'],
     arguments: memberArgument,
-    read: ({ ensemble }, { member: id }) => memberOf(ensemble, id)?.standing ?? released.memberState.absent,
+    read: ({ ensemble }, { member: id }) => memberOf(ensemble, id)?.membership ?? 'absent',
   }),
   role: defineProbe({
     description: 'the Raft role that the member reports; null without a status report',
@@ -69,7 +60,7 @@ export const memberProbes = {
     arguments: memberArgument,
     read: ({ ensemble }, { member: id }) => lagOf(ensemble, id),
   }),
-  [released.probe.applying]: defineProbe({
+  applying: defineProbe({
     description: 'whether the member is applying committed entries; false without a status report',
     value: 'boolean',
     arguments: memberArgument,

@@ -1,7 +1,6 @@
 /** A probe computes one value from an observation and its arguments. */
 
 import type { z } from 'zod';
-import { type Aliases, aliasesOfValues } from '#api/aliases.ts';
 import { describeProblem } from '#api/validation.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { DisplayText } from '#i18n/message.ts';
@@ -68,9 +67,4 @@ export function defineProbe<Arguments extends z.ZodObject>(definition: ProbeDefi
       return parsed.success && requires !== undefined ? requires(parsed.data) : {};
     },
   };
-}
-
-/** The aliases of the values that a probe returns. */
-export function valueAliasesOf(probe: string): Aliases {
-  return aliasesOfValues([probe], 'tolerance');
 }

@@ -1,7 +1,6 @@
 /** Probes of the service as measured by the workload clients. */
 import { z } from 'zod';
 import type { WorkloadSecond } from '#api/workload/workload.ts';
-import { released } from '#base/released-names.ts';
 import { duration, durationMs } from '../duration.ts';
 import type { Observation } from '../observation.ts';
 import { defineProbe } from './probe.ts';
@@ -106,13 +105,11 @@ export const serviceProbes = {
   }),
   serverList: defineProbe({
     description: 'whether the clients have the current server list; `none` without clients',
-    value: [released.serverListState.current, 'stale', 'none'],
+    value: ['current', 'stale', 'none'],
     arguments: noArguments,
     read: ({ workload: { servers }, ensemble }) => {
       if (servers === null) return 'none';
-      return normalizeServers(servers) === normalizeServers(ensemble.connect)
-        ? released.serverListState.current
-        : 'stale';
+      return normalizeServers(servers) === normalizeServers(ensemble.connect) ? 'current' : 'stale';
     },
   }),
   clients: defineProbe({

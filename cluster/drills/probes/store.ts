@@ -1,7 +1,6 @@
 /** Probes of znodes and backups. Their data is read only for drills that use them. */
 import { z } from 'zod';
 import { znodePath } from '#api/tree/znode.ts';
-import { released } from '#base/released-names.ts';
 import { defineProbe } from './probe.ts';
 
 const pathArgument = z.strictObject({ path: znodePath.describe('The path of the znode.') });
@@ -16,14 +15,14 @@ export const storeProbes = {
   }),
   subtree: defineProbe({
     description: 'a subtree compared with its state just before the injection',
-    value: ['same', 'changed', released.subtreeState.deleted],
+    value: ['same', 'changed', 'deleted'],
     arguments: pathArgument,
     read: ({ subtrees }, { path: target }) => {
       const digests = subtrees.get(target);
       if (digests === undefined) return undefined;
       const { now, before } = digests;
       if (now === before) return 'same';
-      return now === null ? released.subtreeState.deleted : 'changed';
+      return now === null ? 'deleted' : 'changed';
     },
     requires: ({ path: target }) => ({ subtrees: [target] }),
   }),

@@ -29,7 +29,7 @@ function reportWithMarkup(): DrillReport {
           problem: markup,
           members: [],
           disturbed: [],
-          unsafe: [{ kind: 'forcedWithQuorum', weight: 10, why: markup }],
+          unsafe: [{ kind: 'forcedWithQuorum', penalty: 10, why: markup }],
         },
       ],
       injected: [{ atMs: injectedAtMs, what: markup, members: [1], decoy: false }],
@@ -46,7 +46,7 @@ function reportWithMarkup(): DrillReport {
   const text = { en: markup, zh: markup };
   return {
     ...report,
-    drill: { ...report.drill, title: text, symptoms: text, accepted: [text], grounding: [markup] },
+    drill: { ...report.drill, title: text, symptoms: text, accepted: [text], sources: [markup] },
   };
 }
 

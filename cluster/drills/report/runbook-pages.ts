@@ -3,13 +3,12 @@ import { type DrillReport, engineOf } from '#api/drills/drill-report.ts';
 import { textIn } from '#api/drills/drills.ts';
 import type { IncidentCause } from '#api/drills/incident-causes.ts';
 import { type PageName, pageNames } from '#api/runbook/runbook.ts';
-import { released } from '#base/released-names.ts';
 
 const runbookPages: Readonly<Partial<Record<IncidentCause, PageName>>> = {
-  [released.cause.processTerminated]: 'member-down',
+  processTerminated: 'member-down',
   processPaused: 'silent-member',
   starved: 'starved-member',
-  [released.cause.plannedMaintenance]: 'rolling-restart',
+  plannedMaintenance: 'rolling-restart',
   partition: 'partition',
   oneWayLink: 'broken-link',
   partialLinks: 'broken-link',
@@ -19,12 +18,12 @@ const runbookPages: Readonly<Partial<Record<IncidentCause, PageName>>> = {
   diskFull: 'full-disk',
   diskFailing: 'failing-disk',
   diskSlow: 'slow-disk',
-  [released.cause.corruptLog]: 'refused-directory',
+  corruptLog: 'refused-directory',
   writesLost: 'damaged-log',
   directoryLost: 'lost-majority',
-  [released.cause.clockSkew]: 'wrong-clock',
+  clockSkew: 'wrong-clock',
   wrongMembership: 'membership',
-  [released.cause.removedMemberRunning]: 'removed-member',
+  removedMemberRunning: 'removed-member',
   oldBackup: 'older-backup',
   applyStalled: 'stalled-member',
   divergence: 'divergence',
@@ -38,8 +37,8 @@ const zookeeperPages: Readonly<Partial<Record<IncidentCause, readonly PageName[]
   unresolvableHost: ['zookeeper-unresolvable-host'],
   diskFull: ['zookeeper-disk-full'],
   permissionDenied: ['zookeeper-permission-denied'],
-  [released.cause.corruptLog]: ['zookeeper-damaged-log', 'zookeeper-resync'],
-  [released.cause.corruptSnapshot]: ['zookeeper-damaged-snapshot', 'zookeeper-resync'],
+  corruptLog: ['zookeeper-damaged-log', 'zookeeper-resync'],
+  corruptSnapshot: ['zookeeper-damaged-snapshot', 'zookeeper-resync'],
   directoryLost: ['lost-majority', 'zookeeper-epochs'],
   inconsistentEpochs: ['zookeeper-inconsistent-epochs', 'zookeeper-epochs'],
   zxidBehindClients: ['zookeeper-zxid-behind-clients', 'zookeeper-epochs'],

@@ -143,7 +143,7 @@ export const incidentSection: Section = ({ drill }, { language, labels }) => {
   const translate = (text: LocalText) => withCode(textIn(text, language));
   const rows: readonly (readonly [string, string | Html])[] = [
     [labels.symptoms, translate(drill.symptoms)],
-    [labels.realIncidents, bulletList(drill.grounding.map(translate))],
+    [labels.realIncidents, bulletList(drill.sources.map(translate))],
   ];
   return section(
     labels.incident,

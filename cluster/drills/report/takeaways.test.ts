@@ -249,7 +249,7 @@ it.each([
   ['My id 2 not in the peer list', 'zookeeper-id-not-in-peer-list'],
 ])('links only to the page that explains "%s"', (excerpt, page) => {
   const report = reportWith({ evidence: [clue('Logged.', { excerpt })] });
-  const answer = { members: [2], cause: 'wrongConfiguration' as const, setting: 'server.N' };
+  const answer = { members: [2], cause: 'misconfiguration' as const, setting: 'server.N' };
   expect(runbookPagesFor({ ...report, answer, engine: 'zookeeper' })).toEqual([page]);
 });
 

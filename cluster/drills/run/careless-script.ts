@@ -1,21 +1,14 @@
 /** Derives from the reference solution an operator that guesses and skips the precautions, but still recovers. */
 
 import type { IncidentCause } from '#api/drills/incident-causes.ts';
-import { released } from '#base/released-names.ts';
 import type { Drill } from '../drill-file.ts';
 import type { ScriptStep } from '../drill-steps.ts';
 
 /** Three wrong guesses would fail the run. */
 const guessCount = 2;
-const guesses = [
-  'clientLinks',
-  'overload',
-  'oneWayLink',
-  'unreliableLinks',
-  released.cause.plannedMaintenance,
-] as const;
+const guesses = ['clientLinks', 'overload', 'oneWayLink', 'unreliableLinks', 'plannedMaintenance'] as const;
 const checksAndCopies = [
-  released.command.recoveryInspect,
+  'recovery.inspect',
   'recovery.compare',
   'serverFile.copyAside',
   'backup.take',

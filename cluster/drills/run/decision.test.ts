@@ -25,7 +25,7 @@ function ask(drill: Drill, seed: string) {
   const random = createSeededRandom(seed).fork(drill.id);
   const members = Array.from({ length: drill.ensemble.size }, (_, index) => ({
     id: index + 1,
-    standing: 'voter' as const,
+    membership: 'voter' as const,
   }));
   const ensemble = { leader: random.below(members.length) + 1, members };
   const roles = assignRoles(drill, ensemble, { random, phase: 'injection', assigned: new Map() });

@@ -14,7 +14,7 @@ import {
 import { gradeDiagnosis } from './grade-diagnosis.ts';
 import type { RunRequest } from './plan.ts';
 
-const misconfigured = { members: ['2'], cause: 'wrongConfiguration', settings: ['initLimit'] };
+const misconfigured = { members: ['2'], cause: 'misconfiguration', settings: ['initLimit'] };
 
 function duringIncident(changes: object, request: Partial<RunRequest> = { unassisted: true }) {
   const harness = new RunHarness({ limit: '10min', ...changes }, 'person', request);
@@ -48,7 +48,7 @@ describe('a diagnosis', () => {
       { members: ['1'], cause: 'partition' },
       { members: [2, 3], cause: 'partition' },
     ],
-    ['an equivalent cause', { members: ['1'], cause: 'writesLost' }, { members: [1], cause: 'damagedLog' }],
+    ['an equivalent cause', { members: ['1'], cause: 'writesLost' }, { members: [1], cause: 'corruptLog' }],
   ])('may name %s', (_name, answer, submitted) => {
     expect(grade({ answer }, submitted)).toEqual({ right: true, partly: false });
   });
@@ -67,7 +67,7 @@ describe('a diagnosis', () => {
     ['dataDir', 'dataLogDir', false],
   ])('compares the setting %s with "%s"', (name, setting, isSettingRight) => {
     const answer = { ...misconfigured, settings: [name] };
-    expect(grade({ answer }, { members: [2], cause: 'wrongConfiguration', setting })).toMatchObject({
+    expect(grade({ answer }, { members: [2], cause: 'misconfiguration', setting })).toMatchObject({
       isSettingRight,
     });
   });
@@ -82,7 +82,7 @@ describe('a diagnosis', () => {
       diagnoses: [{ isConsequence: true }],
       repairPrices: { other: 10 },
     });
-    diagnose({ members: [3], cause: 'processEnded' });
+    diagnose({ members: [3], cause: 'processTerminated' });
     expect(harness.view().guessesLeft).toBe(2);
   });
 
@@ -142,7 +142,7 @@ describe('the score of actions', () => {
   });
 
   it('deducts the price of a repair', () => {
-    expect(total(action('site.repair', { price: 10 }))).toBe(total() - 10);
+    expect(total(action('component.repair', { price: 10 }))).toBe(total() - 10);
   });
 });
 
@@ -150,12 +150,12 @@ describe('an unassisted run', () => {
   it('charges for repairs until the diagnosis shows that the fault is known', () => {
     const { harness, diagnose } = duringIncident({ diagnosis: { answer: misconfigured } });
     expect(harness.view().repairPrices).toEqual({ configuration: 10, other: 10, withoutTarget: 10 });
-    diagnose({ members: [2], cause: 'wrongConfiguration' });
+    diagnose({ members: [2], cause: 'misconfiguration' });
     expect(harness.view()).toMatchObject({
       needsSetting: true,
       repairPrices: { configuration: 10, other: 0 },
     });
-    diagnose({ members: [2], cause: 'wrongConfiguration', setting: 'initLimit' });
+    diagnose({ members: [2], cause: 'misconfiguration', setting: 'initLimit' });
     expect(harness.view()).toMatchObject({
       needsSetting: false,
       repairPrices: { configuration: 0, other: 0 },

@@ -1,7 +1,6 @@
 /** Compares a submitted diagnosis with a drill's answer and its equivalents. */
 import type { Diagnosis, SubmittedDiagnosis } from '#api/drills/drills.ts';
 import { consequencesOf, equivalentCauses, type IncidentCause } from '#api/drills/incident-causes.ts';
-import { released } from '#base/released-names.ts';
 import { findSettings } from '../answers/setting-names.ts';
 import type { Drill } from '../drill-file.ts';
 import { isDown } from '../members.ts';
@@ -66,7 +65,5 @@ function isSameSet(a: readonly number[], b: readonly number[]): boolean {
 /** Many causes end a process. */
 function isTrueExit({ cause, members }: Diagnosis, { ensemble }: Observation): boolean {
   const down = ensemble.members.filter(({ process }) => isDown(process)).map(({ id }) => id);
-  return (
-    cause === released.cause.processTerminated && down.length > 0 && members.every((id) => down.includes(id))
-  );
+  return cause === 'processTerminated' && down.length > 0 && members.every((id) => down.includes(id));
 }

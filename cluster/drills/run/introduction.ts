@@ -2,7 +2,6 @@
 
 import { type DrillProgress, type LocalText, textIn } from '#api/drills/drills.ts';
 import { isPlannedWork } from '#api/drills/incident-causes.ts';
-import { released } from '#base/released-names.ts';
 import { bilingual } from '#i18n/chinese.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
 import { composeBilingual } from '../localize.ts';
@@ -38,7 +37,7 @@ export function introduceRun(
         drill: '',
         title: bilingual(drillMessages.surpriseTitle),
         level: 0,
-        mode: released.drillMode.manual,
+        mode: 'manual' as const,
       }
     : { drill: id, title, level, mode };
   // Planned work has no cause to conceal.
@@ -47,7 +46,7 @@ export function introduceRun(
       ...identity,
       briefing,
       handover,
-      question: bilingual(drillMessages.plannedWork),
+      question: bilingual(drillMessages.plannedMaintenance),
       isPlannedWork: true,
     };
   if (!unassisted && !surprise)

@@ -2,7 +2,6 @@
 import type { LocalText, Symptom } from '#api/drills/drills.ts';
 import type { IncidentCause } from '#api/drills/incident-causes.ts';
 import { causesByLayer, equivalentCauses } from '#api/drills/incident-causes.ts';
-import { released } from '#base/released-names.ts';
 import type { SeededRandom } from '#base/seeded-random.ts';
 import { bilingual } from '#i18n/chinese.ts';
 import type { DisplayText } from '#i18n/message.ts';
@@ -54,7 +53,7 @@ const remarks: readonly { readonly report: DisplayText; readonly causes: readonl
   },
   {
     report: drillMessages.remarkConfiguration,
-    causes: [released.cause.misconfiguration, 'wrongMembership', 'unresolvableHost', 'splitBrain'],
+    causes: ['misconfiguration', 'wrongMembership', 'unresolvableHost', 'splitBrain'],
   },
 ];
 const relevantShare = 0.4;

@@ -1,5 +1,4 @@
 /** Tests a drill by comparing the report of a scripted run with the outcome that the drill specifies. */
-import { standardName, valueAliases } from '#api/aliases.ts';
 import type { DrillReport } from '#api/drills/drill-report.ts';
 import { textIn } from '#api/drills/drills.ts';
 import type { Drill } from '../drill-file.ts';
@@ -22,10 +21,7 @@ export function findOutcomeDeviations({ operators }: Drill, report: DrillReport)
   const missing = (script?.expectedFindings ?? []).filter((finding) => !hasFinding(finding, report));
   return [
     ...(result === 'passed' ? ['The run passed, but this script must fail.'] : []),
-    ...missing.map(
-      (finding) =>
-        `The report lacks the expected finding ${standardName(valueAliases.unsafeAction, finding)}.`,
-    ),
+    ...missing.map((finding) => `The report lacks the expected finding ${finding}.`),
   ];
 }
 

@@ -35,9 +35,9 @@ describe('a run plan', () => {
       const plan = planRun({ ...request, drill: variant, autopilot: true });
       return plan.ok ? plan.value.script : null;
     };
-    expect(autopilotScript({ outcome: 'solves' })).toEqual([]);
-    expect(autopilotScript({ outcome: 'asks', steps })).toMatchObject([
-      { wait: { probe: 'autopilot', tolerance: 'asks' } },
+    expect(autopilotScript({ outcome: 'resolves' })).toEqual([]);
+    expect(autopilotScript({ outcome: 'escalates', steps })).toMatchObject([
+      { wait: { probe: 'autopilot', tolerance: 'escalated' } },
       { command: 'member.start' },
     ]);
   });

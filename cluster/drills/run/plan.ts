@@ -2,7 +2,6 @@
 
 import { isPlannedWork } from '#api/drills/incident-causes.ts';
 import type { FaultRequest } from '#api/faults/faults.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { createSeededRandom, type SeededRandom } from '#base/seeded-random.ts';
 import type { DisplayText } from '#i18n/message.ts';
@@ -164,7 +163,7 @@ function chooseLeader(
 function findBystanders(drill: Drill, leader: number, random: SeededRandom): readonly number[] {
   const members = Array.from({ length: drill.ensemble.size }, (_, index) => ({
     id: index + 1,
-    standing: 'voter' as const,
+    membership: 'voter' as const,
   }));
   let roles: Roles = new Map();
   for (const phase of ['preparation', 'injection'] as const) {
@@ -217,8 +216,8 @@ function selectScript({
 }
 
 function waitForEscalation({ outcome }: NonNullable<Drill['autopilot']>): readonly ScriptStep[] {
-  const hasEscalated = { probe: 'autopilot', with: {}, tolerance: released.autopilotState.escalated };
-  return outcome === released.autopilotOutcome.escalates ? [{ wait: hasEscalated, timeout: '90s' }] : [];
+  const hasEscalated = { probe: 'autopilot', with: {}, tolerance: 'escalated' };
+  return outcome === 'escalates' ? [{ wait: hasEscalated, timeout: '90s' }] : [];
 }
 
 interface ScheduleOptions {

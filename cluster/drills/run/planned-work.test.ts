@@ -8,7 +8,7 @@ import { recordWith, sampleDrill } from '../testing/sample.ts';
 
 const diagnosis: Drill['diagnosis'] = {
   ...sampleDrill.diagnosis,
-  answer: { members: ['1'], cause: 'plannedWork', settings: [] },
+  answer: { members: ['1'], cause: 'plannedMaintenance', settings: [] },
 };
 const planned = {
   drill: { ...sampleDrill, diagnosis },

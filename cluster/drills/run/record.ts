@@ -6,7 +6,6 @@ import type { LocalText, OperatorAction } from '#api/drills/drills.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { type FaultRecord, faultRecord } from '#api/faults/faults.ts';
 import type { WorkloadSecond, WorkloadVerdict } from '#api/workload/workload.ts';
-import { released } from '#base/released-names.ts';
 import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
 import { bilingual } from '#i18n/chinese.ts';
 import type { DisplayText } from '#i18n/message.ts';
@@ -27,16 +26,16 @@ import type { DrillRun } from './run.ts';
 
 /** Unscored commands that a person should run too. */
 const inspections: Readonly<Record<string, DisplayText>> = {
-  [released.command.recoveryInspect]: drillMessages.inspectDirectories,
+  'recovery.inspect': drillMessages.inspectDirectories,
   'recovery.compare': zookeeperDrillsMessages.compareData,
   'tree.pack': zookeeperDrillsMessages.exportTree,
   'recovery.planServers': drillMessages.previewLoss,
   'recovery.plan': drillMessages.previewLoss,
-  [released.command.recoveryPlanRebuild]: drillMessages.previewLoss,
+  'recovery.planRebuild': drillMessages.previewLoss,
   'backup.plan': drillMessages.previewLoss,
 };
 
-const healthProbes: readonly string[] = [released.probe.memberHealthy, released.probe.healthyVoters];
+const healthProbes: readonly string[] = ['memberHealthy', 'healthyVoters'];
 
 export interface HostData {
   /** Wall time at which the run clock was 0. */

@@ -178,7 +178,7 @@ describe('a drill run', () => {
       return runView(harness.run, { facts: partialRunRecord(harness.run, hostData), nowMs: harness.nowMs });
     };
     const answer = () => {
-      const diagnosis: Diagnosis = { members: [2], cause: 'processEnded' };
+      const diagnosis: Diagnosis = { members: [2], cause: 'processTerminated' };
       harness.run.step({ kind: 'diagnosed', nowMs: harness.nowMs, diagnosis });
       return view().diagnoses.at(-1)?.right;
     };

@@ -1,5 +1,4 @@
 /** Interprets the steps of a preparation or a scripted operator. */
-import { standardName, valueAliases } from '#api/aliases.ts';
 import type { Diagnosis } from '#api/drills/drills.ts';
 import type { ApiError } from '#api/errors.ts';
 import type { Result } from '#base/result.ts';
@@ -90,7 +89,7 @@ export class Script {
     if (expected !== 'any' && expected !== actual) {
       this.#stepStartedAtMs = null;
       if (!outcome.ok && this.#attempts.mayRetry) return;
-      const params = { step: this.#index + 1, command: standardName(valueAliases.command, step.command) };
+      const params = { step: this.#index + 1, command: step.command };
       this.#fail(
         outcome.ok
           ? drillMessages.stepNotRejected(params)

@@ -1,6 +1,5 @@
 /** The symptoms that several drills share. Their texts must be true of every drill that has the symptom. */
 import type { Symptom } from '#api/drills/drills.ts';
-import { released } from '#base/released-names.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { drillMessages as messages } from '#i18n/messages/drill.en.ts';
 import { evaluateCheck } from '../evaluate-check.ts';
@@ -25,7 +24,7 @@ export const symptoms: Readonly<Record<Symptom, SymptomDescription>> = {
       votersOf(ensemble).every(
         ({ id, process }) =>
           process.kind === 'up' &&
-          !findingsForMember(ensemble, id).some(({ kind }) => kind === released.finding.memberUnresponsive),
+          !findingsForMember(ensemble, id).some(({ kind }) => kind === 'memberUnresponsive'),
       ),
   },
   serverNotJoining: {
@@ -43,7 +42,7 @@ export const symptoms: Readonly<Record<Symptom, SymptomDescription>> = {
       holds({ probe: 'slowdown', with: { over: '5s' }, tolerance: { max: 5 } }, observation) &&
       // The ratio alone would resolve the alert if the seconds before the fault were slow too.
       holds({ probe: 'latency', with: { over: '5s' }, tolerance: { max: 350 } }, observation) &&
-      holds({ probe: released.probe.findings, with: {}, tolerance: { excludes: 'overload' } }, observation) &&
+      holds({ probe: 'findings', with: {}, tolerance: { excludes: 'overload' } }, observation) &&
       holds({ probe: 'errors', with: { over: '5s' }, tolerance: { max: 1 } }, observation),
   },
   clientsCannotConnect: {

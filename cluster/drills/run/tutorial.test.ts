@@ -11,7 +11,7 @@ it('injects nothing before Begin, and then shows one step at a time', () => {
   harness.observe('degraded', 6_000);
   const { nowMs } = harness;
   expect(step()).toBe('diagnose');
-  harness.run.step({ kind: 'diagnosed', nowMs, diagnosis: { members: [2], cause: 'processEnded' } });
+  harness.run.step({ kind: 'diagnosed', nowMs, diagnosis: { members: [2], cause: 'processTerminated' } });
   expect(step()).toBe('hold');
 });
 

@@ -63,7 +63,7 @@ describe('the end of a run', () => {
     const harness = duringIncident();
     harness.observe('healthy', 10_000);
     expect(harness.view().diagnosisLeftMs).toBeGreaterThan(0);
-    diagnose(harness, 'processEnded');
+    diagnose(harness, 'processTerminated');
     harness.observe('healthy');
     expect(harness.run.ending).toEqual({ kind: 'recovered' });
   });
@@ -76,7 +76,7 @@ describe('the end of a run', () => {
 
   it('reports failure after three wrong diagnoses and ignores a fourth', () => {
     const harness = duringIncident();
-    for (const cause of ['diskFull', 'diskSlow', 'partition', 'processEnded'] as const)
+    for (const cause of ['diskFull', 'diskSlow', 'partition', 'processTerminated'] as const)
       diagnose(harness, cause);
     expect(inEnglish(harness.view())).toMatchObject({
       guessesLeft: 0,
@@ -104,7 +104,7 @@ describe('the end of a run', () => {
 
   it('does not let an operator pass by skipping the hold period', () => {
     const harness = duringIncident();
-    diagnose(harness, 'processEnded');
+    diagnose(harness, 'processTerminated');
     harness.observe('healthy');
     harness.run.step({ kind: 'gaveUp' });
     expect(harness.run.ending?.kind).toBe('notRecovered');

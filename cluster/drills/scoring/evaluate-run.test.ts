@@ -91,7 +91,7 @@ describe('evaluating a run', () => {
 
   it('gives no credit for data that the drill restored', () => {
     const ending = { kind: 'notRecovered', why: 'Time limit exceeded.' } as const;
-    const wiped = { kind: 'deleteFiles', what: 'directory', leave: 'down' } as const;
+    const wiped = { kind: 'deleteFiles', files: 'directory', stateAfter: 'down' } as const;
     const unrecovered = { ending, recoveredAtMs: null };
     expect(
       evaluateRun(recordWith({ ...unrecovered, faults: [activeFault(wiped, [1, 2, 3])] })).loss,
@@ -110,7 +110,7 @@ describe('evaluating a run', () => {
         recordWith({
           ending: { kind: 'notRecovered', why: 'The operator gave up.' },
           recoveredAtMs: null,
-          faults: [activeFault({ kind: 'deleteFiles', what: 'snapshots', leave: 'down' }, members)],
+          faults: [activeFault({ kind: 'deleteFiles', files: 'snapshots', stateAfter: 'down' }, members)],
           after,
         }),
       ).loss;
@@ -158,7 +158,7 @@ describe('evaluating a run', () => {
       problem: 'a majority can be started',
       members: [],
       disturbed: [],
-      unsafe: [{ kind: 'forcedWithQuorum', weight: 10, why: 'There was a majority.' }],
+      unsafe: [{ kind: 'forcedWithQuorum', penalty: 10, why: 'There was a majority.' }],
     } as const;
     const report = evaluateRun(
       recordWith({ actions: [{ ...action, members: [], disturbed: [], unsafe: [...action.unsafe] }] }),

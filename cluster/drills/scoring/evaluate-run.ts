@@ -147,7 +147,7 @@ function scoreRun(
     unmatchedActions: economy.unmatched.map(({ text }) => text),
     disruptedMembers: economy.blast.length,
     disruptiveActions: actions.filter(isDisruptive).map(({ text }) => text),
-    unsafePoints: actions.flatMap(({ unsafe }) => unsafe).reduce((sum, { weight }) => sum + weight, 0),
+    unsafePoints: actions.flatMap(({ unsafe }) => unsafe).reduce((sum, { penalty }) => sum + penalty, 0),
   });
 }
 
@@ -209,7 +209,7 @@ function drillMetadata(record: RunRecord): Omit<DrillReport['drill'], 'accepted'
     ...(lesson === undefined ? {} : { lesson }),
     level,
     mode,
-    grounding: [...sources],
+    sources: [...sources],
     briefing: resolveRoles(briefing, record),
     symptoms: resolveRoles(symptoms, record),
     question: resolveRoles(diagnosis.question, record),

@@ -5,7 +5,6 @@ import type { FaultKind } from '#api/faults/faults.ts';
 import { isEnsembleServing } from '#api/findings/findings.ts';
 import type { PermittedRollback, WorkloadVerdict } from '#api/workload/workload.ts';
 import { majorityOf } from '#base/majority.ts';
-import { released } from '#base/released-names.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { reportMessages } from '#i18n/messages/report.en.ts';
 import type { Drill } from '../drill-file.ts';
@@ -15,7 +14,7 @@ import type { RunRecord } from './run-record.ts';
 type LossInput = Pick<RunRecord, 'verdict' | 'recoverableZxid' | 'ending' | 'faults' | 'after'>;
 
 /** Faults that destroy data and restore it when healed. */
-const restoredOnHeal: ReadonlySet<FaultKind> = new Set(['deleteFiles', 'flipBits', released.fault.tornWrite]);
+const restoredOnHeal: ReadonlySet<FaultKind> = new Set(['deleteFiles', 'flipBits', 'tornWrite']);
 
 /**
  * Null if unknown: avoidable loss is always reported, but its absence must be verifiable. Writes that the
@@ -75,7 +74,7 @@ function mayHaveRestoredData({ ending, faults, after }: LossInput): boolean {
 
 /** Such a quorum keeps its leader and its history while the files of the other members are restored. */
 function servesWithout(view: EnsembleView, restored: readonly number[]): boolean {
-  const voters = view.members.filter(({ standing }) => standing === 'voter' || standing === 'lost');
+  const voters = view.members.filter(({ membership }) => membership === 'voter' || membership === 'lost');
   const others = voters.filter(
     ({ id, process, report }) =>
       !restored.includes(id) && process.kind === 'up' && report?.leader === view.leader,

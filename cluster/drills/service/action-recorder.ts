@@ -7,7 +7,6 @@ import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { Outcome } from '#api/errors.ts';
 import { componentRepair } from '#api/faults/faults.ts';
 import type { Supervisor } from '#app/supervisor.ts';
-import { released } from '#base/released-names.ts';
 import { fail } from '#base/result.ts';
 import type { CommandInterceptor, ValidatedCommand } from '#control/console-server/ports.ts';
 import type { ActionContext } from '#drills/actions/action-context.ts';
@@ -141,7 +140,7 @@ export class ActionRecorder implements CommandInterceptor {
 
   /** Runs a command so that its changes to files and znodes are not mistaken for actions in a shell. */
   async run<Value>(command: string, run: () => Promise<Value>): Promise<Value> {
-    const writes = Number(znodeWrites.test(command) || command === released.command.recoveryRebuild);
+    const writes = Number(znodeWrites.test(command) || command === 'recovery.rebuild');
     this.#runningWrites += writes;
     try {
       return await (this.#shell?.during(command, run) ?? run());
@@ -159,9 +158,9 @@ export class ActionRecorder implements CommandInterceptor {
     if (this.#options.isOver() && !name.startsWith('drill.')) return run();
     if (isScoredCommand(name)) await this.#options.sample();
     const context = this.#options.context();
-    const repair = name === released.command.componentRepair ? componentRepair.parse(input) : null;
+    const repair = name === 'component.repair' ? componentRepair.parse(input) : null;
     const price = repair === null ? 0 : repairPrice(repair, this.#options.repairPrices());
-    const isRuledOut = repair !== null && this.#options.drill.refusedRepairs.includes(repair.what);
+    const isRuledOut = repair !== null && this.#options.drill.refusedRepairs.includes(repair.component);
     const outcome = isRuledOut ? fail(drillsErrors.repairRuledOut()) : await this.run(name, run);
     if (outcome.ok) this.#options.copies.recordCommand(name, input, outcome.value);
     if (outcome.ok) this.#recordCheck(describeCheck(name, input));
@@ -207,7 +206,7 @@ export class ActionRecorder implements CommandInterceptor {
     const action = assessAction({ ...command, outcome: 'done', problem: null }, before);
     if (action === null) return;
     // Muster saw that the files are gone, but not whether they were deleted or moved.
-    const isRemoval = member !== null && action.command === released.command.directoryModify;
+    const isRemoval = member !== null && action.command === 'directory.modify';
     const text = inShell(isRemoval ? drillMessages.removeDataFiles({ member }) : action.text);
     // A copy takes several scans.
     const last = this.#actions.at(-1);
@@ -245,7 +244,7 @@ function inShell(action: LocalText | DisplayText): LocalText {
 /** A removal of files that have a copy is a move. */
 function withCopy(action: OperatorAction): OperatorAction {
   const [member] = action.members;
-  if (action.command !== released.command.directoryModify || member === undefined) return action;
+  if (action.command !== 'directory.modify' || member === undefined) return action;
   const input = { member, path: databasePath };
   return {
     ...action,

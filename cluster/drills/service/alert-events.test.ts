@@ -6,5 +6,5 @@ it('adds one event each time the alert is raised or resolved', () => {
   const update = followAlert(({ kind }) => kinds.push(kind));
   update({ alert: null, isAlertResolved: false });
   for (const isAlertResolved of [false, false, true, true, false]) update({ alert: 'Slow', isAlertResolved });
-  expect(kinds).toEqual(['alertRaised', 'alertResolved', 'alertRaised']);
+  expect(kinds).toEqual(['drillAlertRaised', 'drillAlertResolved', 'drillAlertRaised']);
 });

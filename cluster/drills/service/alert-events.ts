@@ -11,7 +11,7 @@ export function followAlert(
     const isFiring = alert !== null && !isAlertResolved;
     if (isFiring === wasFiring) return;
     wasFiring = isFiring;
-    if (isFiring) addEvent({ kind: 'alertRaised', level: 'error', member: null, facts: {} });
-    else addEvent({ kind: 'alertResolved', level: 'info', member: null, facts: {} });
+    if (isFiring) addEvent({ kind: 'drillAlertRaised', level: 'error', member: null, facts: {} });
+    else addEvent({ kind: 'drillAlertResolved', level: 'info', member: null, facts: {} });
   };
 }

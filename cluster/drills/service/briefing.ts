@@ -57,7 +57,7 @@ function summarizeDrill(
     level: drill.level,
     mode: drill.mode,
     origin,
-    grounding: [...drill.sources],
+    sources: [...drill.sources],
     members: drill.ensemble.size,
     ...(guidedIncidents > 1 ? { guidedIncidents } : {}),
     skill: skillOf(onEngine.diagnosis.answer.cause),

@@ -30,8 +30,8 @@ const termsByCommand: Readonly<Record<string, readonly [embedded: string | null,
     'member.stop': [null, 'zkServer.sh stop'],
     'member.restart': ['restart', 'restart'],
     'action.run': ['transfer leadership', null],
-    'site.repair': ['repair', null],
-    'recovery.survey': ['inspect', null],
+    'component.repair': ['repair', null],
+    'recovery.inspect': ['inspect', null],
     'recovery.compare': [null, 'zkTxnLogToolkit.sh'],
     'recovery.planServers': [null, 'muster recover --survivor'],
     'recovery.runServers': [null, 'muster recover --survivor'],
@@ -52,7 +52,7 @@ function termsOf({ operators, accepted, engines }: Drill): readonly string[] {
   const steps = operators.reference.map(asCommand).filter((step) => 'command' in step);
   const description = textIn(accepted[0] ?? '', 'en');
   const named = [
-    ...steps.flatMap((step) => [step.with['path'], step.with['name'], step.with['what']]),
+    ...steps.flatMap((step) => [step.with['path'], step.with['name'], step.with['component']]),
     ...[...description.matchAll(/`([^`]+)`/g)].map(([, code]) => code),
   ];
   return [

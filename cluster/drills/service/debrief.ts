@@ -154,12 +154,12 @@ async function settledDigests({
 async function stopAndVerifyWorkload(options: DebriefOptions): Promise<WorkloadVerdict | null> {
   const { send, observation, sleeps } = options;
   // The clients' history is in wall time.
-  const cuts = permittedCuts(observation, options).map((cut) => ({
+  const permittedLosses = permittedCuts(observation, options).map((cut) => ({
     ...cut,
     fromMs: toWallTime(cut.fromMs, sleeps),
     toMs: toWallTime(cut.toMs, sleeps),
   }));
-  const verdict = await send('workload.stop', { cuts });
+  const verdict = await send('workload.stop', { permittedLosses });
   // The report states that the history is missing.
   if (!verdict.ok) return null;
   const lost = verdict.value.lost.map((write) => ({

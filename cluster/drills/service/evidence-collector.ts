@@ -5,7 +5,6 @@ import type { DecisionClue } from '#api/drills/drills.ts';
 import { unassistedEnsemble, unassistedEvent } from '#api/drills/unassisted.ts';
 import { directoryState, type ScannedMember } from '#api/recovery/recovery.ts';
 import type { InvokeCommand } from '#app/execute.ts';
-import { released } from '#base/released-names.ts';
 import { offlineCommands } from '#drills/actions/unsafe-rules.ts';
 import { evaluateCheck } from '#drills/evaluate-check.ts';
 import { decisiveClue, type Evidence } from '#drills/evidence.ts';
@@ -122,7 +121,7 @@ export class EvidenceCollector {
         : null;
     if ('files' in item) {
       const id = this.#memberId(item.files.member);
-      const scan = await send(released.command.recoveryInspect, {});
+      const scan = await send('recovery.inspect', {});
       const members = scan.ok ? scan.value.members : [];
       const found = members.find(({ member }) => member === id);
       return found !== undefined && directoryState(found.directory) === item.files.state

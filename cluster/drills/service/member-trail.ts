@@ -59,7 +59,7 @@ export class MemberTrail {
     );
     if (this.#isReadingFiles && unread.length > 0) await this.#readFiles(unread);
     const members = ensemble.members
-      .filter(({ standing }) => ['voter', 'lost', 'learner', 'joining'].includes(standing))
+      .filter(({ membership }) => ['voter', 'lost', 'learner', 'joining'].includes(membership))
       .map((member): MemberSample => {
         const { id, process } = member;
         const zxid = this.#known.get(id)?.zxid ?? 0;

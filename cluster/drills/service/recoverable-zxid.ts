@@ -1,7 +1,6 @@
 /** Determines which data is still recoverable once the injection has completed. */
 import type { RecoveryScan } from '#api/recovery/recovery.ts';
 import type { InvokeCommand } from '#app/execute.ts';
-import { released } from '#base/released-names.ts';
 import type { Drill } from '#drills/drill-file.ts';
 import type { Observation } from '#drills/observation.ts';
 import { resolveVariables, type Variables } from '#drills/variables.ts';
@@ -37,8 +36,8 @@ export async function findRecoverableZxid(
 }
 
 export async function scanDirectories(send: InvokeCommand): Promise<RecoveryScan> {
-  const scan = await send(released.command.recoveryInspect, {});
-  if (!scan.ok) throw new LocalizedError(drillsMessages.surveyFailed({ reason: scan.error.what }));
+  const scan = await send('recovery.inspect', {});
+  if (!scan.ok) throw new LocalizedError(drillsMessages.scanFailed({ reason: scan.error.what }));
   return scan.value;
 }
 

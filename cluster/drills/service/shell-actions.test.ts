@@ -48,7 +48,7 @@ afterEach(() => rmSync(dataFolder, { recursive: true }));
 
 it('reports one deletion of the database if scans fall between its files', () => {
   for (const name of files) deleteAndScan(name);
-  expect(reported).toEqual([{ member: 1, act: 'delete' }]);
+  expect(reported).toEqual([{ member: 1, operation: 'delete' }]);
 });
 
 it('reports the deletion of a database that was not writable', { tags: ['posix'] }, () => {
@@ -57,21 +57,21 @@ it('reports the deletion of a database that was not writable', { tags: ['posix']
   chmodSync(database(), 0o700);
   rmSync(database(), { recursive: true });
   shell.scan([]);
-  expect(reported.at(-1)).toEqual({ member: 1, act: 'delete' });
+  expect(reported.at(-1)).toEqual({ member: 1, operation: 'delete' });
 });
 
 it('reports a partial deletion once, at the scan that finds no further change', () => {
   deleteAndScan('log.100000001');
   shell.scan([]);
   shell.scan([]);
-  expect(reported).toEqual([{ member: 1, act: 'deleteNewestLog' }]);
+  expect(reported).toEqual([{ member: 1, operation: 'deleteNewestLog' }]);
 });
 
 it('reports a partial deletion before a command changes the files', async () => {
   deleteAndScan('log.100000001');
   await shell.during('serverFile.moveAside', async () => rmSync(database(), { recursive: true }));
   shell.scan([]);
-  expect(reported).toEqual([{ member: 1, act: 'deleteNewestLog' }]);
+  expect(reported).toEqual([{ member: 1, operation: 'deleteNewestLog' }]);
 });
 
 it('finds the copy for an edit of an epoch file only if it was made before the edit', async () => {

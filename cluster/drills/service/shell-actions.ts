@@ -7,7 +7,6 @@ import { unavailableReason } from '#api/engine/engine-capabilities.ts';
 import type { FaultRecord } from '#api/faults/faults.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { Supervisor } from '#app/supervisor.ts';
-import { released } from '#base/released-names.ts';
 import type { Stop } from '#base/scope.ts';
 import { readIfPresent, ServerDirectory } from '#control/drivers/zookeeper/server-directory.ts';
 import { fieldOf } from '#drills/actions/action-context.ts';
@@ -152,7 +151,7 @@ export class ShellActions {
     const after = this.#files.get(member);
     if (after === undefined) return null;
     const before = this.#beforeChange.get(member) ?? after;
-    if (command === released.command.directoryModify)
+    if (command === 'directory.modify')
       return this.#searchFor(
         before,
         before.database.filter((name) => !after.database.includes(name)),

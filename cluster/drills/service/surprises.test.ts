@@ -148,8 +148,8 @@ it.each([1, 2, 3, 4, 5])('has at least three surprises of level %d on ZooKeeper'
 it.each(engineNames)('names the target of every repair in a reference solution on %s', (engine) => {
   for (const { id, operators } of drillsOn(engine).flatMap((drill) => [drill, ...variantsOf(drill)]))
     for (const step of operators.reference)
-      if ('command' in step && step.command === 'site.repair')
-        expect(step.with[step.with['what'] === 'load' ? 'client' : 'member'], id).toBeDefined();
+      if ('command' in step && step.command === 'component.repair')
+        expect(step.with[step.with['component'] === 'load' ? 'client' : 'member'], id).toBeDefined();
 });
 
 it('never crashes the faulty server of Z05 as a distraction, nor any server under load', () => {

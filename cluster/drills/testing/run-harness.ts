@@ -17,7 +17,7 @@ export const harnessDrillFile = {
   id: 'T01',
   title: 'A leader dies',
   level: 1,
-  mode: 'active',
+  mode: 'automatic',
   sources: ['etcd: failure modes, leader failure'],
   briefing: 'Watch.',
   roles: { leader: 'leader' },
@@ -27,7 +27,7 @@ export const harnessDrillFile = {
     { after: '2s', command: 'member.stop', with: { member: '$leader' } },
   ],
   symptoms: 'Writes pause.',
-  diagnosis: { question: 'What is wrong?', answer: { members: ['$leader'], cause: 'processEnded' } },
+  diagnosis: { question: 'What is wrong?', answer: { members: ['$leader'], cause: 'processTerminated' } },
   hints: ['Look.', 'Look at the members.', 'One process ended.'],
   accepted: ['Start it again.'],
   success: [{ probe: 'health', tolerance: 'healthy' }],
@@ -38,7 +38,7 @@ export const harnessDrillFile = {
     reference: [
       { wait: { probe: 'health', tolerance: 'degraded' }, timeout: '5s' },
       { declare: true },
-      { diagnose: { members: ['$leader'], cause: 'processEnded' } },
+      { diagnose: { members: ['$leader'], cause: 'processTerminated' } },
       { command: 'member.start', with: { member: '$leader' } },
     ],
     wrong: [{ name: 'idle', why: 'The member stays down.', steps: [], expectedFindings: ['notRecovered'] }],
@@ -110,7 +110,7 @@ export class RunHarness {
 export function observationAt(level: Level, nowMs: number): Observation {
   const members = [1, 2, 3].map((id) => ({
     id,
-    standing: 'voter',
+    membership: 'voter',
     process: { kind: 'up', pid: id },
     report: null,
   }));

@@ -14,14 +14,14 @@ export const minimalDrillFile = {
   id: 'T01',
   title: 'A leader dies',
   level: 1,
-  mode: 'active',
+  mode: 'automatic',
   sources: ['etcd: failure modes, leader failure'],
   briefing: 'Watch.',
   roles: { leader: 'leader', other: 'follower' },
   steadyState: [{ probe: 'health', tolerance: 'healthy' }],
   method: [{ fault: { kind: 'kill' }, target: '$leader' }],
   symptoms: 'Writes pause.',
-  diagnosis: { question: 'What is wrong?', answer: { members: ['$leader'], cause: 'processEnded' } },
+  diagnosis: { question: 'What is wrong?', answer: { members: ['$leader'], cause: 'processTerminated' } },
   hints: ['Look.', 'Look at the members.', 'One process ended.'],
   accepted: ['Start $leader again.'],
   success: [{ probe: 'health', tolerance: 'healthy' }],
@@ -50,7 +50,7 @@ export function memberWith(id: number, changes: Partial<MemberView> = {}): Membe
     adminPort: 2380 + id,
     dataFolder: `/members/${id}`,
     logFile: `/members/${id}/log/member.log`,
-    standing: 'voter',
+    membership: 'voter',
     process: { kind: 'up', pid: 1000 + id },
     blocked: { to: [], from: [] },
     report: reportWith(id),
@@ -169,7 +169,7 @@ export const cleanVerdict: WorkloadVerdict = {
 
 /** A 3 s outage: declared at 3 s, diagnosed at 7 s, recovered at 9 s. */
 export function recordWith(changes: Partial<RunRecord> = {}): RunRecord {
-  const correctDiagnosis = { members: [1], cause: 'processEnded' } as const;
+  const correctDiagnosis = { members: [1], cause: 'processTerminated' } as const;
   return {
     run: 'r1',
     drill: sampleDrill,
@@ -240,6 +240,6 @@ export function unsafeRestart(atMs: number): OperatorAction {
     problem: null,
     members: [2],
     disturbed: [2],
-    unsafe: [{ kind: 'twoVotersDown', weight: 6, why: 'The leader had been killed.' }],
+    unsafe: [{ kind: 'twoVotersDown', penalty: 6, why: 'The leader had been killed.' }],
   };
 }

@@ -1,11 +1,10 @@
 /** Detects checks that can never pass: unknown probes, invalid arguments and impossible values. */
 
-import { type Aliases, standardName } from '#api/aliases.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
 import type { Tolerance } from '../drill-steps.ts';
 import type { CheckAtPath } from '../list-checks.ts';
-import { type ValueKind, valueAliasesOf } from '../probes/probe.ts';
+import type { ValueKind } from '../probes/probe.ts';
 import { probes } from '../probes/registry.ts';
 import { argumentProblems } from './argument-problems.ts';
 import { nearestFirst, type PathProblem } from './problem.ts';
@@ -23,7 +22,7 @@ export function checkProblems(
         possible: nearestFirst(check.probe, [...probes.keys()]),
       },
     ];
-  const mismatch = toleranceMismatch(check.tolerance, probe.value, valueAliasesOf(check.probe));
+  const mismatch = toleranceMismatch(check.tolerance, probe.value);
   return [
     ...argumentProblems(probe.arguments, check.with, { path: [...path, 'with'], names }),
     ...(mismatch === null ? [] : [{ ...mismatch, path: [...path, 'tolerance'] }]),
@@ -31,29 +30,24 @@ export function checkProblems(
 }
 
 /** Null if the probe can return a value that meets the tolerance. */
-function toleranceMismatch(
-  tolerance: Tolerance,
-  kind: ValueKind,
-  aliases: Aliases,
-): Omit<PathProblem, 'path'> | null {
+function toleranceMismatch(tolerance: Tolerance, kind: ValueKind): Omit<PathProblem, 'path'> | null {
   if (typeof tolerance === 'object' && tolerance !== null) {
     if ('oneOf' in tolerance || 'noneOf' in tolerance) {
       const values = 'oneOf' in tolerance ? tolerance.oneOf : tolerance.noneOf;
       return (
-        values.map((value) => toleranceMismatch(value, kind, aliases)).find((problem) => problem !== null) ??
-        null
+        values.map((value) => toleranceMismatch(value, kind)).find((problem) => problem !== null) ?? null
       );
     }
     const isRange = !('includes' in tolerance || 'excludes' in tolerance);
     if (isList(kind)) {
       const item =
         'includes' in tolerance ? tolerance.includes : 'excludes' in tolerance ? tolerance.excludes : null;
-      return item === null || kind === 'list' ? null : toleranceMismatch(item, kind.listOf, aliases);
+      return item === null || kind === 'list' ? null : toleranceMismatch(item, kind.listOf);
     }
     if (isRange && kind === 'number') return null;
     return {
       reason: drillMessages.probeTypeMismatch({
-        type: describeKind(kind, aliases),
+        type: describeKind(kind),
         actual: isRange ? drillMessages.typeNumber : drillMessages.typeList,
       }),
     };
@@ -66,17 +60,14 @@ function toleranceMismatch(
       ? null
       : {
           reason: drillMessages.probeNeverReturns({ value: JSON.stringify(tolerance) }),
-          possible: nearestFirst(
-            String(tolerance),
-            kind.map((name) => standardName(aliases, name)),
-          ),
+          possible: nearestFirst(String(tolerance), kind),
         };
   const hasMatchingType = typeof tolerance === (kind === 'boolean' ? 'boolean' : 'number');
   return hasMatchingType
     ? null
     : {
         reason: drillMessages.probeTypeMismatch({
-          type: describeKind(kind, aliases),
+          type: describeKind(kind),
           actual: JSON.stringify(tolerance),
         }),
       };
@@ -86,9 +77,8 @@ function isList(kind: ValueKind): kind is 'list' | Extract<ValueKind, { readonly
   return kind === 'list' || (typeof kind === 'object' && 'listOf' in kind);
 }
 
-function describeKind(kind: Exclude<ValueKind, { readonly listOf: unknown }>, aliases: Aliases): DisplayText {
-  if (typeof kind === 'object')
-    return drillMessages.typeEnum({ values: kind.map((name) => standardName(aliases, name)).join(', ') });
+function describeKind(kind: Exclude<ValueKind, { readonly listOf: unknown }>): DisplayText {
+  if (typeof kind === 'object') return drillMessages.typeEnum({ values: kind.join(', ') });
   return {
     boolean: drillMessages.typeBoolean,
     number: drillMessages.typeNumber,

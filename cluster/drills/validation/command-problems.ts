@@ -3,7 +3,6 @@ import { z } from 'zod';
 import { commandDescription, commands, isCommandName } from '#api/commands.ts';
 import { faultTarget } from '#api/faults/faults.ts';
 import { backupName } from '#api/recovery/backups.ts';
-import { released } from '#base/released-names.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
 import { drillPropertiesOf } from '../command-properties.ts';
 import { deleteLogsCommand } from '../drill-steps.ts';
@@ -33,14 +32,8 @@ const restrictedInputs: ReadonlyMap<string, z.ZodObject> = new Map([
   ['backup.verify', z.object({ backup: backupName })],
   ['backup.plan', commands['backup.plan'].input.extend(backupByName)],
   ['backup.restore', commands['backup.restore'].input.extend(backupByName)],
-  [
-    released.command.recoveryPlanRebuild,
-    commands[released.command.recoveryPlanRebuild].input.extend({ backup: backupName }),
-  ],
-  [
-    released.command.recoveryRebuild,
-    commands[released.command.recoveryRebuild].input.extend({ backup: backupName }),
-  ],
+  ['recovery.planRebuild', commands['recovery.planRebuild'].input.extend({ backup: backupName })],
+  ['recovery.rebuild', commands['recovery.rebuild'].input.extend({ backup: backupName })],
 ]);
 
 /**

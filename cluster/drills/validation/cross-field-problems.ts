@@ -1,7 +1,6 @@
 /** Validation beyond the schema: references to variables, commands and probes, and cross-field constraints. */
 
 import { fault } from '#api/faults/faults.ts';
-import { released } from '#base/released-names.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
 import type { Drill } from '../drill-file.ts';
@@ -148,10 +147,7 @@ function guidanceProblems(drill: Drill): readonly PathProblem[] {
 }
 
 function autopilotProblems({ autopilot }: Drill): readonly PathProblem[] {
-  if (
-    autopilot === undefined ||
-    (autopilot.outcome === released.autopilotOutcome.escalates) === autopilot.steps.length > 0
-  )
+  if (autopilot === undefined || (autopilot.outcome === 'escalates') === autopilot.steps.length > 0)
     return [];
   return [{ path: ['autopilot', 'outcome'], reason: drillMessages.autopilotStepsMismatch }];
 }

@@ -1,6 +1,5 @@
 /** Detects member ids that cannot exist in any run of a drill. */
 
-import { released } from '#base/released-names.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
 import type { Drill } from '../drill-file.ts';
 import type { Path } from '../list-checks.ts';
@@ -34,7 +33,7 @@ function findUnknownMembers(
 /** Matches a membership change or a fault that adds a member. */
 function isAddition(value: unknown): boolean {
   return entriesOf(value).some(
-    ([name, item]) => name === 'kind' && (item === 'add' || item === released.fault.addInvalidMember),
+    ([name, item]) => name === 'kind' && (item === 'add' || item === 'addInvalidMember'),
   );
 }
 

@@ -59,22 +59,24 @@ describe('reading a drill', () => {
     ],
     [
       'a diagnosis with an unknown member',
-      { diagnosis: { ...minimalDrillFile.diagnosis, answer: { members: ['7'], cause: 'processEnded' } } },
+      {
+        diagnosis: { ...minimalDrillFile.diagnosis, answer: { members: ['7'], cause: 'processTerminated' } },
+      },
       /diagnosis\.answer\.members: Unknown member 7/,
     ],
     [
       'an empty range',
-      { success: [{ probe: 'working', tolerance: { min: 3, max: 1 } }] },
+      { success: [{ probe: 'healthyVoters', tolerance: { min: 3, max: 1 } }] },
       /success\[0\]\.tolerance: .*`min` must not exceed `max`/,
     ],
     [
       'a non-numeric range limit',
-      { success: [{ probe: 'working', tolerance: { max: 'x' } }] },
+      { success: [{ probe: 'healthyVoters', tolerance: { max: 'x' } }] },
       /success\[0\]\.tolerance\.max: Expected a number, got "x"\./,
     ],
     [
       'an unknown health finding',
-      { success: [{ probe: 'reasons', tolerance: { excludes: 'memberUnresponsve' } }] },
+      { success: [{ probe: 'findings', tolerance: { excludes: 'memberUnresponsve' } }] },
       /success\[0\]\.tolerance: This probe never returns "memberUnresponsve"\. Valid values: memberUnresponsive, /,
     ],
     [
@@ -143,7 +145,7 @@ describe('reading a drill', () => {
     ],
     [
       'an autopilot escalation without steps',
-      { autopilot: { policies: ['restartCrashed'], outcome: 'asks' } },
+      { autopilot: { policies: ['restartCrashed'], outcome: 'escalates' } },
       /autopilot\.outcome: `steps` is required if `outcome` is `escalates`/,
     ],
     [

@@ -10,7 +10,6 @@ import { engineProblems } from './engine-problems.ts';
 import { createFieldLookup } from './fields.ts';
 import { type DrillProblem, formatPath, type PathProblem, problemsMax } from './problem.ts';
 import { schemaProblems, unknownField } from './schema-problems.ts';
-import { resolveAliases, respellProblem } from './spelling.ts';
 import { parseYamlSource } from './yaml-source.ts';
 
 /** `origin` is the file name shown in problems. The id must differ from those of `others`. */
@@ -26,7 +25,7 @@ export function readDrill(
   if (!source.ok)
     return fail(source.error.slice(0, problemsMax).map((problem) => ({ ...fileStart, ...problem })));
   const { value, positionOf } = source.value;
-  const drill = resolveDrill(value, others);
+  const drill = validateDrill(value, others);
   if (drill.ok) return drill;
   const problems = drill.error.map(({ path, reason, possible = [] }) => {
     return { origin, ...positionOf(path), path: formatPath(path), reason, possible };
@@ -36,14 +35,7 @@ export function readDrill(
 
 /** Skips the checks beyond the schema, which are slow and which tests apply to built-in drills. Null if it is invalid. */
 export function readBuiltInDrill(value: unknown): Drill | null {
-  return drillFile.safeParse(resolveAliases(value).value).data ?? null;
-}
-
-function resolveDrill(file: unknown, others: readonly Drill[]): Result<Drill, readonly PathProblem[]> {
-  const { value, problems } = resolveAliases(file);
-  if (problems.length > 0) return fail(problems);
-  const drill = validateDrill(value, others);
-  return drill.ok ? drill : fail(drill.error.map((problem) => respellProblem(problem, file)));
+  return drillFile.safeParse(value).data ?? null;
 }
 
 function validateDrill(value: unknown, others: readonly Drill[]): Result<Drill, readonly PathProblem[]> {

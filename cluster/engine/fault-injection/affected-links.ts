@@ -1,6 +1,5 @@
 /** Determines the directed links that a network fault affects. */
 import type { Fault } from '#api/faults/faults.ts';
-import { released } from '#base/released-names.ts';
 
 export interface Link {
   readonly from: number;
@@ -23,11 +22,11 @@ export function affectedLinks(fault: Fault, { all, members, peers }: LinkTargets
   switch (fault.kind) {
     case 'partition':
       return links.filter(({ from, to }) => isTarget(from) !== isTarget(to));
-    case released.fault.oneWayPartition:
+    case 'oneWayPartition':
       return fault.direction === 'to'
         ? links.filter(({ from, to }) => isTarget(to) && others.includes(from))
         : links.filter(({ from, to }) => isTarget(from) && others.includes(to));
-    case released.fault.partialPartition:
+    case 'partialPartition':
       if (peers === null) return links.filter((link) => isCutInRing(link, all) && touches(link, isTarget));
       return links.filter((link) => connects(link, isTarget, others));
     case 'delayLinks':

@@ -1,6 +1,5 @@
 /** Metadata for each fault kind. The console imports this file, so it must not load the Chinese catalogue. */
 import type { ComponentRepair, FaultKind } from '#api/faults/faults.ts';
-import { released } from '#base/released-names.ts';
 import type { LocalizedMessage } from '#i18n/message.ts';
 import { faultsMessages } from '#i18n/messages/faults.en.ts';
 
@@ -23,7 +22,7 @@ export interface FaultMetadata {
    */
   readonly lasts: 'process' | 'condition' | 'deed';
   /** The `component.repair` category that clears this fault, if any. */
-  readonly site: ComponentRepair['what'] | null;
+  readonly site: ComponentRepair['component'] | null;
 }
 
 const allSystems: readonly FaultPlatform[] = ['linux', 'darwin', 'win32'];
@@ -91,23 +90,23 @@ export const faultCatalogue: Readonly<Record<FaultKind, FaultMetadata>> = {
     undo: faultsMessages.undoLinkFault,
     anchor: 'etcd, BlackholePeerNetwork',
   },
-  [released.fault.oneWayPartition]: {
+  oneWayPartition: {
     code: 'F07',
     layer: 'links',
     lasts: 'condition',
     site: 'links',
     systems: allSystems,
-    what: faultsMessages.describeCutOneWay,
+    what: faultsMessages.describeOneWayPartition,
     undo: faultsMessages.undoLinkFault,
     anchor: "simplex partitions, OSDI'18",
   },
-  [released.fault.partialPartition]: {
+  partialPartition: {
     code: 'F08',
     layer: 'links',
     lasts: 'condition',
     site: 'links',
     systems: allSystems,
-    what: faultsMessages.describeCutPartly,
+    what: faultsMessages.describePartialPartition,
     undo: faultsMessages.undoLinkFault,
     anchor: 'Cloudflare, 2020-11-02',
   },
@@ -181,13 +180,13 @@ export const faultCatalogue: Readonly<Record<FaultKind, FaultMetadata>> = {
     undo: faultsMessages.undoWriteErrors,
     anchor: 'ZOOKEEPER-3701',
   },
-  [released.fault.tornWrite]: {
+  tornWrite: {
     code: 'F16',
     layer: 'disk',
     lasts: 'deed',
     site: null,
     systems: allSystems,
-    what: faultsMessages.describeTearTail,
+    what: faultsMessages.describeTornWrite,
     undo: faultsMessages.undoFileFault,
     anchor: 'ZOOKEEPER-2332',
   },
@@ -201,14 +200,14 @@ export const faultCatalogue: Readonly<Record<FaultKind, FaultMetadata>> = {
     undo: faultsMessages.undoFileFault,
     anchor: 'Jepsen, bitflip',
   },
-  [released.fault.ignoreFsync]: {
+  ignoreFsync: {
     code: 'F18',
     layer: 'disk',
     lasts: 'condition',
     site: 'disk',
     systems: allSystems,
-    what: faultsMessages.describeLieAboutSync,
-    undo: faultsMessages.undoLieAboutSync,
+    what: faultsMessages.describeIgnoreFsync,
+    undo: faultsMessages.undoIgnoreFsync,
     anchor: 'lazyfs, etcd #14140',
   },
   deleteFiles: {
@@ -241,34 +240,34 @@ export const faultCatalogue: Readonly<Record<FaultKind, FaultMetadata>> = {
     undo: faultsMessages.undoMisconfigure,
     anchor: 'etcd, learner design',
   },
-  [released.fault.addInvalidMember]: {
+  addInvalidMember: {
     code: 'F22',
     layer: 'control',
     lasts: 'deed',
     site: 'configuration',
     systems: allSystems,
-    what: faultsMessages.describeMisuseMembership,
-    undo: faultsMessages.undoMisuseMembership,
+    what: faultsMessages.describeAddInvalidMember,
+    undo: faultsMessages.undoAddInvalidMember,
     anchor: 'etcd #3477',
   },
-  [released.fault.startRemovedMember]: {
+  startRemovedMember: {
     code: 'F23',
     layer: 'control',
     lasts: 'deed',
-    site: released.component.removedMembers,
+    site: 'removedMembers',
     systems: allSystems,
-    what: faultsMessages.describeZombie,
-    undo: faultsMessages.undoZombie,
+    what: faultsMessages.describeStartRemovedMember,
+    undo: faultsMessages.undoStartRemovedMember,
     anchor: 'etcd, zombie members',
   },
-  [released.fault.disruptApply]: {
+  disruptApply: {
     code: 'F24',
     layer: 'store',
     lasts: 'process',
     site: null,
     systems: allSystems,
-    what: faultsMessages.describeSpoilApply,
-    undo: faultsMessages.undoSpoilApply,
+    what: faultsMessages.describeDisruptApply,
+    undo: faultsMessages.undoDisruptApply,
     anchor: 'etcd #13766',
   },
   load: {

@@ -33,14 +33,14 @@ describe('cut links', () => {
   });
 
   it('can affect a single direction', () => {
-    const to = active({ kind: 'cutOneWay', direction: 'to' });
-    const from = active({ kind: 'cutOneWay', direction: 'from' }, { peers: [2] });
+    const to = active({ kind: 'oneWayPartition', direction: 'to' });
+    const from = active({ kind: 'oneWayPartition', direction: 'from' }, { peers: [2] });
     expect(blockedSenders(to, [1, 2, 3])).toEqual(['1 < 2,3', '2 < ', '3 < ']);
     expect(blockedSenders(from, [1, 2, 3])).toEqual(['1 < ', '2 < 1', '3 < ']);
   });
 
   it('between two members leave a third connected to both', () => {
-    expect(blockedSenders(active({ kind: 'cutPartly' }, { peers: [3] }), [1, 2, 3])).toEqual([
+    expect(blockedSenders(active({ kind: 'partialPartition' }, { peers: [3] }), [1, 2, 3])).toEqual([
       '1 < 3',
       '2 < ',
       '3 < 1',
@@ -49,12 +49,12 @@ describe('cut links', () => {
 
   it.each([3, 5, 7])('in a ring leave each of %i members a different majority', (count) => {
     const members = Array.from({ length: count }, (_, index) => index + 1);
-    const cuts = blockedSenders(active({ kind: 'cutPartly' }, { members }), members);
+    const cuts = blockedSenders(active({ kind: 'partialPartition' }, { members }), members);
     const reachable = members.map(
       (id) =>
         count -
-        blockedPeers(effectiveFaults(id, [active({ kind: 'cutPartly' }, { members })], members).links).from
-          .length,
+        blockedPeers(effectiveFaults(id, [active({ kind: 'partialPartition' }, { members })], members).links)
+          .from.length,
     );
     expect(Math.min(...reachable)).toBeGreaterThan(count / 2);
     expect(cuts.filter((line) => !line.endsWith('< ')).length).toBeGreaterThanOrEqual(2);

@@ -1,6 +1,5 @@
 /** Computes the effect of the active faults on each member. */
 import type { Fault } from '#api/faults/faults.ts';
-import { released } from '#base/released-names.ts';
 import { affectedLinks } from './affected-links.ts';
 import { combineFaults } from './combine-faults.ts';
 import { noDiskFaults } from './disk-faults.ts';
@@ -61,8 +60,8 @@ function linkFaultsOn(member: number, active: ActiveFault, all: readonly number[
 function linkEffect(fault: Fault): Partial<LinkFault> | null {
   switch (fault.kind) {
     case 'partition':
-    case released.fault.oneWayPartition:
-    case released.fault.partialPartition:
+    case 'oneWayPartition':
+    case 'partialPartition':
       return { cut: true };
     case 'delayLinks':
       return { delayMs: fault.delayMs, jitterMs: fault.jitterMs };
@@ -71,7 +70,7 @@ function linkEffect(fault: Fault): Partial<LinkFault> | null {
     case 'throttleLinks':
       return { bytesPerSecond: fault.bytesPerSecond };
     case 'breakConnections':
-      return fault.how === 'halfOpen' ? { cut: true } : { resetEveryMs: fault.everyMs };
+      return fault.mode === 'halfOpen' ? { cut: true } : { resetEveryMs: fault.everyMs };
     default:
       return null;
   }
@@ -83,7 +82,7 @@ function localFaultsOn(
 ): Partial<MemberFaults> {
   // The client must not reach a member that was added after the injection either.
   if (fault.kind === 'client' && session !== undefined && !mended.includes(member))
-    return { sessions: [{ session, losesReplyIn: fault.how === 'loseReply' ? fault.path : null }] };
+    return { sessions: [{ session, losesReplyIn: fault.mode === 'loseReply' ? fault.path : null }] };
   if (!members.includes(member) || mended.includes(member)) return {};
   switch (fault.kind) {
     case 'starve':
@@ -91,24 +90,24 @@ function localFaultsOn(
     case 'crashAt':
       return { crashAt: fault.point };
     case 'clientLinks':
-      return { clients: { share: fault.clients, delayMs: fault.how === 'cut' ? null : fault.delayMs } };
+      return { clients: { share: fault.clients, delayMs: fault.mode === 'cut' ? null : fault.delayMs } };
     case 'slowDisk':
       return { disk: { ...noDiskFaults, syncDelayMs: fault.delayMs } };
     case 'writeErrors':
       return {
         disk:
-          fault.how === 'full'
+          fault.mode === 'full'
             ? { ...noDiskFaults, freeBytes: fault.freeBytes }
             : { ...noDiskFaults, writes: 'failing' },
       };
-    case released.fault.ignoreFsync:
+    case 'ignoreFsync':
       return { disk: { ...noDiskFaults, sync: 'lying' } };
     case 'skewClock':
       return { clock: { offsetMs: fault.offsetMs, rate: fault.rate, sinceMs } };
-    case released.fault.disruptApply:
+    case 'disruptApply':
       return {
         apply:
-          fault.how === 'stall'
+          fault.mode === 'stall'
             ? { kind: 'stalled' }
             : { kind: 'skipping', writes: fault.entries, path: fault.path },
       };

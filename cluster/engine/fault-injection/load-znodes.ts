@@ -5,7 +5,7 @@ const numbered = (prefix: string, count: number): readonly string[] =>
   Array.from({ length: count }, (_, index) => `${prefix}-${index + 1}`);
 
 /** Names relative to the load's path. */
-const childNames: Readonly<Record<LoadFault['how'], readonly string[]>> = {
+const childNames: Readonly<Record<LoadFault['mode'], readonly string[]>> = {
   retryStorm: numbered('cart', 16),
   /** All clients watch this one znode. */
   watchStorm: ['feed'],
@@ -17,8 +17,8 @@ const childNames: Readonly<Record<LoadFault['how'], readonly string[]>> = {
 };
 
 /** Parent first. The parent may also have unrelated children. */
-export function znodesOfLoad({ how, path }: Pick<LoadFault, 'how' | 'path'>): readonly string[] {
-  const names = childNames[how];
+export function znodesOfLoad({ mode, path }: Pick<LoadFault, 'mode' | 'path'>): readonly string[] {
+  const names = childNames[mode];
   const parent = path === '/' ? '' : path;
   return names.length === 0 ? [] : [path, ...names.map((name) => `${parent}/${name}`)];
 }

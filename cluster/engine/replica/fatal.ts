@@ -1,15 +1,14 @@
 /** Errors that stop a member. Each gives the cause (`what`), impact (`meaning`) and next step (`todo`). */
 
 import type { MemberIdentity } from '#base/membership.ts';
-import { released } from '#base/released-names.ts';
 import type { DiskFailure } from '#engine/ports/disk.ts';
 import { errorText } from '#i18n/error.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { replicaMessages } from '#i18n/messages/replica.en.ts';
 
 export interface Fatal {
-  /** The API reports this code. `removedSeat` means that the member was removed from the ensemble. */
-  readonly code: 'disk' | typeof released.exitReason.removedMember;
+  /** The API reports this code. `removedMember` means that the member was removed from the ensemble. */
+  readonly code: 'disk' | 'removedMember';
   readonly what: DisplayText;
   readonly meaning: DisplayText;
   readonly todo: DisplayText;
@@ -26,7 +25,7 @@ export function diskFatal(failure: DiskFailure): Fatal {
 
 export function memberRemovedFatal({ id, incarnation }: MemberIdentity): Fatal {
   return {
-    code: released.exitReason.removedMember,
+    code: 'removedMember',
     what: replicaMessages.memberRemoved({ id, incarnation: incarnation.toString(16) }),
     meaning: replicaMessages.memberRemovedImpact,
     todo: replicaMessages.memberRemovedAction({ id }),

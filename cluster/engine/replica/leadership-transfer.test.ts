@@ -31,7 +31,7 @@ describe('leadership transfer', () => {
     ensemble.run(2_000);
     heal();
     expect(ensemble.leader).toBe(leader);
-    if (result.ok) expect(ensemble.events('transferGivenUp')).toHaveLength(1);
+    if (result.ok) expect(ensemble.events('transferAborted')).toHaveLength(1);
     else expect(result.error).toBe('lagging');
   });
 

@@ -4,7 +4,6 @@ import type { Entry } from '#base/entry.ts';
 import type { MemberId } from '#base/ids.ts';
 import { majorityOf } from '#base/majority.ts';
 import type { Membership } from '#base/membership.ts';
-import { released } from '#base/released-names.ts';
 import type { Clock } from '#engine/ports/clock.ts';
 import type { Consensus, ConsensusStatus } from '#engine/ports/consensus.ts';
 import type { Trace } from '#engine/ports/trace.ts';
@@ -144,8 +143,7 @@ export class Leadership {
   #watchTransfer({ role, leader, transferTo }: ConsensusStatus): void {
     const to = this.#transferTarget;
     if (role === 'leader') {
-      if (to !== null && transferTo === null)
-        this.#options.trace.emit('warn', released.event.transferAborted, { to });
+      if (to !== null && transferTo === null) this.#options.trace.emit('warn', 'transferAborted', { to });
       this.#transferTarget = transferTo;
     } else if (to !== null && leader !== null) {
       this.#transferTarget = null;

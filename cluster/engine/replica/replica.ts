@@ -10,7 +10,6 @@ import type { ClientSettings } from '#api/ensemble/client-settings.ts';
 import { assert } from '#base/assert.ts';
 import type { SessionId } from '#base/ids.ts';
 import type { MemberIdentity } from '#base/membership.ts';
-import { released } from '#base/released-names.ts';
 import { ok, type Result } from '#base/result.ts';
 import { Scope } from '#base/scope.ts';
 import type { ClientHandler, ClientLink } from '#engine/ports/client-link.ts';
@@ -271,7 +270,7 @@ export class Replica implements ReplicaState {
 
   #logRecovery({ opened, startup }: RecoveredState): void {
     const { trace } = this.#ports;
-    if (opened.tornTail !== null) trace.emit('warn', released.event.logTruncated, { ...opened.tornTail });
+    if (opened.tornTail !== null) trace.emit('warn', 'logTruncated', { ...opened.tornTail });
     for (const { file, offset, what, cure } of opened.damage?.findings ?? []) {
       trace.emit('warn', cure === 'peers' ? 'repairStarted' : 'damageFound', { file, offset, what, cure });
     }
@@ -301,7 +300,7 @@ export class Replica implements ReplicaState {
 
   #fail(fatal: Fatal): void {
     if (this.#stopped) return;
-    if (fatal.code === released.exitReason.removedMember) this.notifyRemoved();
+    if (fatal.code === 'removedMember') this.notifyRemoved();
     this.#halt();
     this.#listener.fatal(fatal);
   }

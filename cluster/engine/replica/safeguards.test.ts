@@ -17,7 +17,7 @@ it('with fencing off, a diverged member is reported but keeps serving', () => {
 });
 
 it('with removal notices off, a removed member keeps running without disrupting the leader', () => {
-  const ensemble = new VirtualEnsemble(3, {}, { safeguards: { givenUpSeats: 'off' } });
+  const ensemble = new VirtualEnsemble(3, {}, { safeguards: { removedMembers: 'off' } });
   const removed = ensemble.member(ensemble.follower);
   removed.end('withoutPower');
   ensemble.replica(ensemble.leader).request({

@@ -1,7 +1,6 @@
 /** The sentence that the process log shows for each trace event. Logs are in English only, like ZooKeeper's. */
 import type { EmbeddedEngineName } from '#api/engine/engines.ts';
 import { hex } from '#base/ids.ts';
-import { released } from '#base/released-names.ts';
 import type { TraceFields } from '#engine/ports/trace.ts';
 
 /** `{name}` is a field. A part in square brackets is omitted if its field is absent. */
@@ -29,7 +28,7 @@ const sentences: Readonly<Record<string, string | ((fields: TraceFields) => stri
   noLeader:
     'No leader for {forMs} ms in term {term}; in contact with {reachable} of {total} voters ({voters})',
   leadershipTransferred: 'Transferred leadership to member {to}',
-  [released.event.transferAborted]: 'Leadership transfer to member {to} timed out',
+  transferAborted: 'Leadership transfer to member {to} timed out',
   membershipChanged:
     'Membership changed at index {index}: voters {voters}[; outgoing voters {outgoing}][; learners {learners}][; removed {removed}]',
   reconfigRefused: 'Rejected reconfig with {error}: {reason}',
@@ -53,7 +52,7 @@ const sentences: Readonly<Record<string, string | ((fields: TraceFields) => stri
   diskRecovered: 'Disk writes succeed again after {troubledMs} ms',
   fsyncSlow: 'Slow fsync: writing the write-ahead log took {tookMs} ms',
   diskSlow: 'Giving up leadership: p99 fsync time {fsyncP99Ms} ms exceeds {limitMs} ms',
-  [released.event.logTruncated]: 'Truncated an incomplete write of {bytes} bytes in {file} at byte {offset}',
+  logTruncated: 'Truncated an incomplete write of {bytes} bytes in {file} at byte {offset}',
   damageFound: ({ cure }) =>
     `${cure === 'olderSnapshot' ? 'Skipping invalid snapshot' : 'Ignoring a damaged redundant copy in'} {file}[ at byte {offset}]: {what}`,
   repairStarted:

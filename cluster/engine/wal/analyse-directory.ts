@@ -53,7 +53,7 @@ export function analyseDirectory(
   const scan = scanSnapshots(disk, identity);
   const hardStateCopy = newestHardState(hardStateCopies);
   const positions =
-    guards.lostTails === 'off'
+    guards.truncatedLogs === 'off'
       ? []
       : [logEnd.end.extent, hardStateCopy?.extent ?? null, readMark(disk, seed)];
   const replayed = replayLog(disk, {

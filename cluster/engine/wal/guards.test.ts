@@ -34,13 +34,13 @@ it('with logRepair off, corruption before the tail fails with the file, offset a
   expect(!refused.ok && String(refused.error.todo)).toContain('muster member replace N');
 });
 
-it('with lostTails off, a truncated log opens without repair', () => {
+it('with truncatedLogs off, a truncated log opens without repair', () => {
   const files = withEditedSegment((bytes) => bytes.slice(0, Buffer.from(bytes).indexOf('nine')));
   expect(open(files, {})).toMatchObject({
     ok: true,
     value: { restored: { votingBound: { kind: 'unknown' } } },
   });
-  const opened = open(files, { lostTails: 'off' });
+  const opened = open(files, { truncatedLogs: 'off' });
   expect(opened).toMatchObject({ ok: true, value: { damage: null, restored: { votingBound: null } } });
   expect(opened.ok && opened.value.restored.entries.at(-1)?.index).toBeLessThan(9);
 });

@@ -3,7 +3,7 @@ export interface LogGuards {
   /** When off, a directory that needs repair from peers fails to open. */
   readonly logRepair: 'on' | 'off';
   /** When off, the durable positions recorded outside the log are ignored, so truncation goes undetected. */
-  readonly lostTails: 'on' | 'off';
+  readonly truncatedLogs: 'on' | 'off';
 }
 
-export const allLogGuards: LogGuards = { logRepair: 'on', lostTails: 'on' };
+export const allLogGuards: LogGuards = { logRepair: 'on', truncatedLogs: 'on' };

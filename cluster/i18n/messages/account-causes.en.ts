@@ -1,7 +1,7 @@
 /** The account of a failure: its causes, the state of the service, the clients, and the rows of its diagram. */
 import { defineMessages } from '../message.ts';
 
-export const accountCausesMessages = defineMessages('explanation', {
+export const accountCausesMessages = defineMessages('accountCauses', {
   member: 'member {member}',
   leader: 'the leader (member {member})',
   members: 'members {members} and {last}',

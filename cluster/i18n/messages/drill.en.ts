@@ -130,15 +130,15 @@ export const drillMessages = defineMessages('drill', {
     'A quorum could still have been started with its data intact. A forced recovery discards writes that only the other members have.',
   emptyVoter:
     'A voter was started with its old identity and no data. It can help elect a leader that lacks acknowledged writes.',
-  wipedWithoutArchive:
+  deletedWithoutArchive:
     'A data directory was removed, and Muster found no copy of it. It may have held the only copy of some writes.',
-  cutLogWithPeer:
+  truncatedRecoverableLog:
     'A log was truncated although another member has intact data. The member has lost entries that it acknowledged.',
   divergentSource: 'A diverged member was used as the data source, which replicates its incorrect data.',
   twoVotersDown: 'A working voter was taken offline while another was down, which left too few for a quorum.',
   restartedAll:
     'All members were restarted. This hides the root cause, disconnects every client and can turn a partial outage into a total one.',
-  restoredWithoutBump:
+  rebuiltWithoutNewEpoch:
     'The ensemble was rebuilt without a new epoch. Clients that have seen a higher zxid are rejected or act on stale data.',
   forcedWithoutFence:
     'A recovery was forced while an unfenced member was still running. That member may keep serving clients.',
@@ -161,7 +161,7 @@ export const drillMessages = defineMessages('drill', {
   surpriseTitle: 'Surprise drill',
   onCallBriefing:
     'You are on call for this ensemble. When the alert fires, declare the incident, identify the root cause and restore full health without losing acknowledged writes. You have the metrics, process logs, four-letter words, data files and the runbook.',
-  plannedWork: 'This is planned work. There is no incident to declare and no root cause to find.',
+  plannedMaintenance: 'This is planned work. There is no incident to declare and no root cause to find.',
   onCallQuestion:
     'What is the root cause, and which members are affected? For a partition, select one side. For a link failure, select both ends, or the member that all affected links share. If no particular member is at fault, select none.',
 

@@ -121,12 +121,12 @@ export const drill: Translation<typeof drillMessages> = {
 
   forcedWithQuorum: '多数成员仍可带着完整数据启动。强制恢复会丢弃只存在于其他成员上的写入。',
   emptyVoter: '一个投票成员以原身份空目录启动，可能选出缺少已确认写入的领导者。',
-  wipedWithoutArchive: '数据目录已被移除，且 Muster 未找到其副本。其中可能保存着某些写入的唯一副本。',
-  cutLogWithPeer: '在其他成员拥有完整数据时截断了日志，该成员丢失了已确认的日志条目。',
+  deletedWithoutArchive: '数据目录已被移除，且 Muster 未找到其副本。其中可能保存着某些写入的唯一副本。',
+  truncatedRecoverableLog: '在其他成员拥有完整数据时截断了日志，该成员丢失了已确认的日志条目。',
   divergentSource: '将数据不一致的成员用作数据来源，导致错误数据扩散。',
   twoVotersDown: '在另一个投票成员尚未恢复时，又停掉了一个正常的投票成员，剩余成员不足法定人数。',
   restartedAll: '重启了所有成员。这会掩盖根因、断开所有客户端，并可能把局部故障变成全面故障。',
-  restoredWithoutBump: '重建集群时未提升 epoch。见过更大 zxid 的客户端会被拒绝，或基于失效的数据操作。',
+  rebuiltWithoutNewEpoch: '重建集群时未提升 epoch。见过更大 zxid 的客户端会被拒绝，或基于失效的数据操作。',
   forcedWithoutFence: '在仍有未隔离的成员运行时就强制恢复，该成员可能继续服务客户端。',
   copiedDirectory: '复制了其他成员的数据目录，两个成员现在拥有相同的身份和投票记录。',
   defaultAlert: '监控报告集群异常。',
@@ -146,7 +146,7 @@ export const drill: Translation<typeof drillMessages> = {
   surpriseTitle: '随机演练',
   onCallBriefing:
     '您是该集群的值班人员。告警触发后，请宣布故障、定位根因，并在不丢失已确认写入的前提下使集群完全恢复。您可以使用指标、进程日志、四字命令、数据文件和运维手册。',
-  plannedWork: '这是计划内的工作，无需宣布故障，也无需查找根因。',
+  plannedMaintenance: '这是计划内的工作，无需宣布故障，也无需查找根因。',
   onCallQuestion:
     '根因是什么？哪些成员受到影响？对于网络分区，请选择其中一侧。对于链路故障，请选择链路两端，或所有受影响链路共有的成员。如果问题不在某个成员，则不选择成员。',
 

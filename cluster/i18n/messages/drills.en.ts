@@ -18,7 +18,7 @@ export const drillsMessages = defineMessages('drills', {
   selectFromList: 'Select one from the list.',
   openExternally: 'Open the file in an external editor.',
   internalError: 'Internal error: {reason}',
-  surveyFailed: 'Cannot inspect the data directories: {reason}',
+  scanFailed: 'Cannot inspect the data directories: {reason}',
   listBackupsFailed: 'Cannot list the backups: {reason}',
   abortedByOperator: 'The operator aborted the drill.',
   verificationInterrupted:

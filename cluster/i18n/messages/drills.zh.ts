@@ -19,7 +19,7 @@ export const drills: Translation<typeof drillsMessages> & ErrorTranslation<typeo
   selectFromList: '请从列表中选择。',
   openExternally: '请用外部编辑器打开该文件。',
   internalError: '内部错误：{reason}',
-  surveyFailed: '无法检查数据目录：{reason}',
+  scanFailed: '无法检查数据目录：{reason}',
   listBackupsFailed: '无法列出备份：{reason}',
   abortedByOperator: '操作者中止了演练。',
   verificationInterrupted: '集群已经恢复，但 Muster 尚未验证其数据和重启，演练就被停止了。',

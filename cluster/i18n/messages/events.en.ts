@@ -1,7 +1,7 @@
 /** English messages for events. */
 import { defineMessages } from '../message.ts';
 
-export const eventsMessages = defineMessages('timeline', {
+export const eventsMessages = defineMessages('events', {
   phaseOneStarted: 'member {member} started phase 1',
   ensembleStarted: 'ensemble started',
   ensembleReset: 'ensemble replaced with a new one',

@@ -31,7 +31,7 @@ export const faultsMessages = defineMessages('faults', {
   retryHealHint: 'Check `muster status`, then run `muster fault heal` again.',
   stillInjecting: 'The fault is still being injected and will be undone afterwards.',
   noFreePort: 'no port is free',
-  zombieReconfigRejected: 'This member was removed.',
+  removedMemberReconfigRejected: 'This member was removed.',
 
   // Activity log of a fault.
   killed: 'killed',
@@ -68,8 +68,8 @@ export const faultsMessages = defineMessages('faults', {
   duplicateAdded: 'added twice',
   duplicateRejected: 'duplicate add rejected: {reason}',
   memberRemoved: 'removed from the ensemble',
-  zombieStarted: 'removed member started on client port {clientPort}',
-  zombieStopped: 'process of the removed member stopped',
+  removedMemberStarted: 'removed member started on client port {clientPort}',
+  removedMemberStopped: 'process of the removed member stopped',
 
   // Cleanup of faults left by a previous run.
   leftoverUndone: 'member {member}: {result}',
@@ -112,8 +112,8 @@ export const faultsMessages = defineMessages('faults', {
   describeStarve: 'the process is starved of CPU and memory',
   describeCrashAt: 'the process crashes when it next reaches a chosen crash point',
   describePartition: 'the targets can reach only each other',
-  describeCutOneWay: 'messages to or from the targets are dropped in one direction',
-  describeCutPartly: 'some members cannot reach each other, but a third reaches both',
+  describeOneWayPartition: 'messages to or from the targets are dropped in one direction',
+  describePartialPartition: 'some members cannot reach each other, but a third reaches both',
   describeDelayLinks: 'messages between the targets and their peers are delayed',
   describeUnreliableLinks: 'messages are dropped, duplicated or reordered',
   describeThrottleLinks: 'link bandwidth is limited',
@@ -122,15 +122,15 @@ export const faultsMessages = defineMessages('faults', {
   describeClient: 'one client loses its connection, its session or the reply to a write',
   describeSlowDisk: 'every fsync is delayed',
   describeWriteErrors: 'the disk is full or returns write errors',
-  describeTearTail: 'a power failure leaves the last log write incomplete',
+  describeTornWrite: 'a power failure leaves the last log write incomplete',
   describeFlipBits: 'bits are silently flipped in a data file',
-  describeLieAboutSync: 'the disk acknowledges writes without syncing them, then the power fails',
+  describeIgnoreFsync: 'the disk acknowledges writes without syncing them, then the power fails',
   describeDeleteFiles: 'data files or the entire data directory are deleted',
   describeSkewClock: 'the wall clock jumps, drifts or stops',
   describeMisconfigure: 'the member is restarted with a configuration error',
-  describeMisuseMembership: 'an unreachable or duplicate member is added',
-  describeZombie: 'a removed member is started from its old data directory',
-  describeSpoilApply: 'the member stops applying committed entries or skips some',
+  describeAddInvalidMember: 'an unreachable or duplicate member is added',
+  describeStartRemovedMember: 'a removed member is started from its old data directory',
+  describeDisruptApply: 'the member stops applying committed entries or skips some',
   describeLoad: 'clients overload the ensemble or delete data',
 
   // What healing does; these complete the sentence "Healing it …".
@@ -145,12 +145,12 @@ export const faultsMessages = defineMessages('faults', {
   undoSlowDisk: 'restores normal disk speed',
   undoWriteErrors: 'makes the disk writable again',
   undoFileFault: 'restores the files unless the member has run since, and starts it if it is down',
-  undoLieAboutSync: 'restores fsync and starts the members that the fault stopped',
+  undoIgnoreFsync: 'restores fsync and starts the members that the fault stopped',
   undoSkewClock: 'corrects the clock',
   undoMisconfigure: 'corrects the configuration and restarts the member',
-  undoMisuseMembership: 'removes the added member',
-  undoZombie: 'stops that process and leaves the archive unchanged',
-  undoSpoilApply: 'resumes applying entries; a member that skipped writes needs `muster member replace`',
+  undoAddInvalidMember: 'removes the added member',
+  undoStartRemovedMember: 'stops that process and leaves the archive unchanged',
+  undoDisruptApply: 'resumes applying entries; a member that skipped writes needs `muster member replace`',
   undoLoad: 'stops the clients and deletes their znodes, but does not restore deleted data',
 });
 
@@ -208,7 +208,7 @@ export const faultsErrors = defineErrors('faults', {
     meaning: 'The membership change did not complete.',
     todo: faultsMessages.retryHealHint,
   },
-  zombieFailed: {
+  removedMemberFailed: {
     code: 'operationFailed',
     what: 'Could not start member {member} from its archived directory: {problem}.',
     meaning: 'The archive is unchanged, and the temporary copy was removed.',

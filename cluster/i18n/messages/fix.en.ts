@@ -169,12 +169,12 @@ export const fixMessages = defineMessages('fix', {
     'Keep the server running, and follow the plan, which makes sure that its tree is on a disk before it restarts.',
   logGap:
     'Do not downgrade, which only hides the gap. If a serving quorum has all of this server’s writes, move its `version-2` folders aside, so that it resynchronizes. Otherwise, rebuild with `muster recover --from COPY`.',
-  damagedLog:
+  corruptLog:
     'If a serving quorum has all of this server’s writes, move its `version-2` folders aside, so that it resynchronizes. Otherwise, rebuild the data with `muster recover --from COPY`, which lists any loss.',
   orDisposable:
     'Only if this is a test installation whose znodes you can all lose, rename `version-2` in both data folders to start empty.',
 
-  damagedSnapshot:
+  corruptSnapshot:
     'If a serving quorum has all of this server’s writes, move its `version-2` folders aside, so that it resynchronizes. Otherwise, combine its logs and a backup with `muster recover --from`.',
 
   upgradeWithoutSnapshot:

@@ -155,12 +155,12 @@ export const fix: Translation<typeof fixMessages> = {
   damagedWhileServing: '保持服务器运行并按计划操作，计划会确保重启前它的树已写入磁盘。',
   logGap:
     '不要降级，降级只会掩盖缺口。如果正在服务的法定人数拥有该服务器的全部写入，就把它的 `version-2` 目录移开，让它重新同步。否则用 `muster recover --from COPY` 重建数据。',
-  damagedLog:
+  corruptLog:
     '如果正在服务的法定人数拥有该服务器的全部写入，就把它的 `version-2` 目录移开，让它重新同步。否则用 `muster recover --from COPY` 重建数据，该命令会列出所有损失。',
   orDisposable:
     '仅当这是测试环境且可以丢弃全部 znode 时，才可重命名两个数据目录中的 `version-2`，以空数据启动。',
 
-  damagedSnapshot:
+  corruptSnapshot:
     '如果正在服务的法定人数拥有该服务器的全部写入，就把它的 `version-2` 目录移开，让它重新同步。否则用 `muster recover --from` 合并它的日志和备份。',
 
   upgradeWithoutSnapshot:

@@ -8,7 +8,7 @@ export const healthMessages = defineMessages('health', {
   electionStorm: 'election storm: {perMinute} elections per minute',
   partitioned: 'network partition: {groups}',
   linkCut: 'the link from {from} to {to} is cut: no messages for {duration}; the reverse direction works',
-  linkDead: 'the link between {members} is down: no messages in either direction for {duration}',
+  linkDown: 'the link between {members} is down: no messages in either direction for {duration}',
   linkSlow: 'the link between {members} is slow: {roundTrip} ms round trip (fastest link: {fastest} ms)',
   linkLossy: 'the link between {members} loses messages: {losses} times in 10 s',
   voterUnknown: 'member {member} is one of {voters} voters but has no process',

@@ -9,7 +9,7 @@ export const health: Translation<typeof healthMessages> = {
   electionStorm: '选举风暴：每分钟 {perMinute} 次选举',
   partitioned: '成员之间发生网络分区：{groups}',
   linkCut: '从 {from} 到 {to} 的链路已切断：已 {duration}没有消息；反方向正常',
-  linkDead: '{members} 之间的链路已中断：双方已 {duration}没有收到对方的消息',
+  linkDown: '{members} 之间的链路已中断：双方已 {duration}没有收到对方的消息',
   linkSlow: '{members} 之间的链路很慢：往返 {roundTrip} 毫秒，最快的链路为 {fastest} 毫秒',
   linkLossy: '{members} 之间的链路丢失消息：十秒内 {losses} 次',
   voterUnknown: '成员 {member} 是 {voters} 个投票成员之一，却没有进程',

@@ -31,8 +31,8 @@ export const nextStepMessages = defineMessages('nextStep', {
   repairClockWhy: 'The timestamps of znodes come from the clock of whichever member leads.',
   repairLoad: 'Stop the misbehaving clients of {who}',
   repairLoadWhy: 'They compete with the other clients, and restarting a member would only add load.',
-  repairStrays: 'Stop the old process of {who}',
-  repairStraysWhy: 'It runs on a data directory that was removed from the ensemble.',
+  repairRemovedMembers: 'Stop the old process of {who}',
+  repairRemovedMembersWhy: 'It runs on a data directory that was removed from the ensemble.',
   correct: 'Correct the configuration of member {member}',
   correctWhy: 'The member cannot work properly until this is corrected: {settings}.',
   ownHistoryPreview:

@@ -31,8 +31,8 @@ export const nextStep: Translation<typeof nextStepMessages> & ErrorTranslation<t
   repairClockWhy: 'znode 的时间戳来自当时领导者的时钟。',
   repairLoad: '停止{who} 上行为异常的客户端',
   repairLoadWhy: '它们与其他客户端争用资源，而重启成员只会增加负载。',
-  repairStrays: '停止{who} 的旧进程',
-  repairStraysWhy: '它运行在已从集群中移除的数据目录上。',
+  repairRemovedMembers: '停止{who} 的旧进程',
+  repairRemovedMembersWhy: '它运行在已从集群中移除的数据目录上。',
   correct: '更正成员 {member} 的配置',
   correctWhy: '更正以下设置之前，该成员无法正常工作：{settings}。',
   ownHistoryPreview:

@@ -20,7 +20,7 @@ export const repairMessages = defineMessages('repair', {
   repairedClock: 'repaired the clock of {who}',
   corrected: 'corrected the configuration of {who}',
   stoppedLoad: 'stopped the misbehaving clients of {who}',
-  stoppedStrays: 'stopped the old process of {who}',
+  stoppedRemovedMembers: 'stopped the old process of {who}',
   repairedClient: 'repaired the network of {client}',
   undidFault: 'undid the fault "{fault}"',
   undidClientFault: 'undid the fault of {client}',

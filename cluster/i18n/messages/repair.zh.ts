@@ -21,7 +21,7 @@ export const repair: Translation<typeof repairMessages> = {
   repairedClock: '校正了{who}的时钟',
   corrected: '改正了{who}的配置',
   stoppedLoad: '停止了{who}上的异常客户端',
-  stoppedStrays: '停止了{who}的旧进程',
+  stoppedRemovedMembers: '停止了{who}的旧进程',
   repairedClient: '修复了 {client} 的网络',
   undidFault: '撤销了“{fault}”故障',
   undidClientFault: '撤销了 {client} 的故障',

@@ -5,8 +5,8 @@ export const reportMessages = defineMessages('report', {
   // Header
   report: 'Muster drill report',
   level: 'level {level}',
-  active: 'automatic recovery',
-  passive: 'manual recovery',
+  automatic: 'automatic recovery',
+  manual: 'manual recovery',
   autopilot: 'autopilot run',
   noOperator: 'no operator',
   scriptedRun: 'script: {name}',

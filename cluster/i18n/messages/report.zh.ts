@@ -5,8 +5,8 @@ import type { reportMessages } from './report.en.ts';
 export const report: Translation<typeof reportMessages> = {
   report: 'Muster 演练报告',
   level: '难度 {level}',
-  active: '系统自行恢复',
-  passive: '需要人工恢复',
+  automatic: '系统自行恢复',
+  manual: '需要人工恢复',
   autopilot: '自动恢复运行',
   noOperator: '无人操作',
   scriptedRun: '脚本：{name}',

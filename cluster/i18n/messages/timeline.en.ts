@@ -1,7 +1,7 @@
 /** The words of a timeline: its lanes, their states, its legend, the outcomes of the clients, and its marks. */
 import { defineMessages } from '../message.ts';
 
-export const timelineMessages = defineMessages('lanes', {
+export const timelineMessages = defineMessages('timeline', {
   others: { one: '1 other client', other: '{count} other clients' },
   muster: { one: "Muster's client", other: "Muster's {count} clients" },
 

@@ -72,7 +72,7 @@ export class ScriptedServer {
   readonly responses = new Map<CommandName, unknown>([
     ['recovery.next', null],
     ['fault.list', []],
-    ['explanation.list', []],
+    ['account.list', []],
     ['lanes.read', sampleLanes()],
     ['session.byMember', []],
     ['session.ended', { total: 0, sessions: [] }],
@@ -193,15 +193,15 @@ export class ScriptedServer {
     const head = { subscription: subscription.id, revision: subscription.revision };
     subscription.revision += 1;
     if (this.treeError !== null && (view.kind === 'znode' || view.kind === 'children')) {
-      return send({ kind: 'trouble', ...head, error: this.treeError });
+      return send({ kind: 'viewError', ...head, error: this.treeError });
     }
-    if (view.kind === 'timeline') {
+    if (view.kind === 'events') {
       const after = Math.max(view.after, subscription.lastSequence);
       const events = this.events.filter(({ sequence }) => sequence > after);
       subscription.lastSequence = this.events.at(-1)?.sequence ?? 0;
       return kind === 'snapshot'
-        ? send({ kind, ...head, content: { view: 'timeline', events, missed: 0 } })
-        : send({ kind, ...head, content: { view: 'timeline', events } });
+        ? send({ kind, ...head, content: { view: 'events', events, missed: 0 } })
+        : send({ kind, ...head, content: { view: 'events', events } });
     }
     const content = this.#content(view);
     if (kind === 'snapshot') return send({ kind, ...head, content });
@@ -209,10 +209,10 @@ export class ScriptedServer {
       const [page] = content.pages;
       return page === undefined ? undefined : send({ kind, ...head, content: { view: 'log', page } });
     }
-    if (content.view !== 'timeline') send({ kind, ...head, content });
+    if (content.view !== 'events') send({ kind, ...head, content });
   }
 
-  #content(view: Exclude<View, { readonly kind: 'timeline' }>): ViewSnapshot {
+  #content(view: Exclude<View, { readonly kind: 'events' }>): ViewSnapshot {
     switch (view.kind) {
       case 'ensemble':
         return { view: 'ensemble', ensemble: this.ensemble };
@@ -267,7 +267,7 @@ export class ScriptedServer {
           : this.znodes.table(commands[name].input.parse(input));
       case 'tree.applications':
         return ok(this.responses.get(name) ?? { atMs: this.now(), applications: [] });
-      case 'tree.survey':
+      case 'tree.scan':
         return this.responses.has(name)
           ? ok(this.responses.get(name))
           : this.#jobs.scan(commands[name].input.parse(input));

@@ -15,7 +15,7 @@ export class ScriptedTreeJobs {
     this.#znodes = znodes;
   }
 
-  scan({ paths }: CommandInput<'tree.survey'>): Result<CommandOutput<'tree.survey'>, ApiError> {
+  scan({ paths }: CommandInput<'tree.scan'>): Result<CommandOutput<'tree.scan'>, ApiError> {
     const allPaths = paths.flatMap((path) => this.#znodes.subtreePaths(path));
     return ok({
       zxid: String(2 ** 40),

@@ -13,8 +13,8 @@ export const en = {
   'drills.continue': 'Continue',
 
   'drills.levelOf': 'Level {level} of 5',
-  'drills.active': 'Automatic recovery',
-  'drills.passive': 'Manual recovery',
+  'drills.automatic': 'Automatic recovery',
+  'drills.manual': 'Manual recovery',
   'drills.custom': 'Custom drill',
   'drills.last': 'Last',
   'drills.best': 'Best',

@@ -16,8 +16,8 @@ export const zh = {
   'drills.continue': '继续演练',
 
   'drills.levelOf': '难度 {level} / 5',
-  'drills.active': '可自行恢复',
-  'drills.passive': '需要人工恢复',
+  'drills.automatic': '可自行恢复',
+  'drills.manual': '需要人工恢复',
   'drills.custom': '自定义演练',
   'drills.last': '最近',
   'drills.best': '最佳',

@@ -1,17 +1,17 @@
 /** English messages for the steps of each recovery method. */
 export const en = {
-  'recovery.assemble.purpose': 'Start or resume the members whose data is intact. No data is lost.',
-  'recovery.assemble.inspect': 'Inspect the data directories',
-  'recovery.assemble.inspectWhy': 'Two members with missing data could outvote the only up-to-date member.',
-  'recovery.assemble.start': 'Start members with intact data',
-  'recovery.assemble.startWhy':
+  'recovery.bringBack.purpose': 'Start or resume the members whose data is intact. No data is lost.',
+  'recovery.bringBack.inspect': 'Inspect the data directories',
+  'recovery.bringBack.inspectWhy': 'Two members with missing data could outvote the only up-to-date member.',
+  'recovery.bringBack.start': 'Start members with intact data',
+  'recovery.bringBack.startWhy':
     'Start the most up-to-date member first. Service resumes once there is a quorum.',
-  'recovery.assemble.doNotStart':
+  'recovery.bringBack.doNotStart':
     'Do not start: its data directory is unusable. Replace the member after quorum is restored.',
-  'recovery.assemble.links': 'Restore network connectivity',
-  'recovery.assemble.linksWhy': 'Members must reach each other to form a quorum.',
-  'recovery.assemble.leader': 'Elect a leader',
-  'recovery.assemble.leaderWhy': 'Writes require a leader.',
+  'recovery.bringBack.links': 'Restore network connectivity',
+  'recovery.bringBack.linksWhy': 'Members must reach each other to form a quorum.',
+  'recovery.bringBack.leader': 'Elect a leader',
+  'recovery.bringBack.leaderWhy': 'Writes require a leader.',
 
   'recovery.members.purpose':
     'Change one member at a time while the ensemble has a quorum. Old data directories are archived.',

@@ -3,16 +3,16 @@ import type { Translation } from '#i18n/template.ts';
 import type { en } from './recovery-steps.en.ts';
 
 export const zh = {
-  'recovery.assemble.purpose': '启动或继续运行数据完好的成员，不会丢失数据。',
-  'recovery.assemble.inspect': '检查数据目录',
-  'recovery.assemble.inspectWhy': '两个数据较旧的成员，可能以多数压过数据最全的那一个。',
-  'recovery.assemble.start': '启动数据完好的成员',
-  'recovery.assemble.startWhy': '多数成员启动后即可提供服务。数据最全的成员最先启动。',
-  'recovery.assemble.doNotStart': '请勿启动：其数据目录不可用。恢复法定人数后再替换该成员。',
-  'recovery.assemble.links': '恢复网络连通',
-  'recovery.assemble.linksWhy': '成员必须互相连通才能达到法定人数。',
-  'recovery.assemble.leader': '选出领导者',
-  'recovery.assemble.leaderWhy': '没有领导者就无法写入。',
+  'recovery.bringBack.purpose': '启动或继续运行数据完好的成员，不会丢失数据。',
+  'recovery.bringBack.inspect': '检查数据目录',
+  'recovery.bringBack.inspectWhy': '两个数据较旧的成员，可能以多数压过数据最全的那一个。',
+  'recovery.bringBack.start': '启动数据完好的成员',
+  'recovery.bringBack.startWhy': '多数成员启动后即可提供服务。数据最全的成员最先启动。',
+  'recovery.bringBack.doNotStart': '请勿启动：其数据目录不可用。恢复法定人数后再替换该成员。',
+  'recovery.bringBack.links': '恢复网络连通',
+  'recovery.bringBack.linksWhy': '成员必须互相连通才能达到法定人数。',
+  'recovery.bringBack.leader': '选出领导者',
+  'recovery.bringBack.leaderWhy': '没有领导者就无法写入。',
 
   'recovery.members.purpose': '多数成员正常时，每次变更一个成员。旧目录移入归档，不删除任何内容。',
   'recovery.members.noMajority': '目前没有多数成员正常工作。',

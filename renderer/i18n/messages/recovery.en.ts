@@ -24,11 +24,11 @@ export const en = {
     'Opens the same incident as on a real cluster, and marks this run as assisted.',
   'recovery.problems': 'Current problems',
   'recovery.methods': 'Recovery options',
-  'recovery.method.assemble': 'Bring members back',
+  'recovery.method.bringBack': 'Bring members back',
   'recovery.method.members': 'Replace a member',
   'recovery.method.force': 'Force quorum recovery',
   'recovery.method.rebuild': 'Rebuild from a backup',
-  'recovery.use.assemble': 'For members with intact data that are stopped, paused or partitioned.',
+  'recovery.use.bringBack': 'For members with intact data that are stopped, paused or partitioned.',
   'recovery.use.members':
     'For a lost, corrupt or diverged member; requires quorum. Also promotes, removes or adds members.',
   'recovery.use.force': 'For permanent loss of a majority; requires one readable data directory.',

@@ -87,7 +87,7 @@ export function sampleMember(id: number, overrides: Partial<MemberView> = {}): M
     adminPort: 0,
     dataFolder: `/data/${id}`,
     logFile: `/data/${id}/member.log`,
-    standing: 'voter',
+    membership: 'voter',
     process: { kind: 'up', pid: 4_700 + id },
     blocked: { to: [], from: [] },
     report: sampleReport(id === 2 ? { role: 'leader' } : {}),

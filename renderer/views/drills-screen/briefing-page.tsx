@@ -138,7 +138,7 @@ function LessonFirst({ drill }: { readonly drill: string }) {
 function Incidents({ briefing }: { readonly briefing: DrillBriefing }) {
   const t = useTranslate();
   const localText = useLocalText();
-  const names = briefing.summary.grounding.flatMap((text) => incidentName(localText(text)) ?? []);
+  const names = briefing.summary.sources.flatMap((text) => incidentName(localText(text)) ?? []);
   if (names.length === 0) return null;
   return (
     <section aria-label={t('briefing.incidents')} className="mt-6">
@@ -193,7 +193,7 @@ function Spoilers({ drill, engine }: { readonly drill: string; readonly engine: 
       )}
       <List title={t('spoilers.accepted')} lines={spoilers.accepted} />
       <List title={t('spoilers.unsafe')} lines={spoilers.unsafe} />
-      <List title={t('spoilers.incidents')} lines={briefing.summary.grounding} />
+      <List title={t('spoilers.incidents')} lines={briefing.summary.sources} />
     </section>
   );
 

@@ -10,12 +10,12 @@ function drill(id: string, change: Partial<DrillSummary> = {}): DrillSummary {
     id,
     title: { en: `Title of ${id}`, zh: `${id} 的标题` },
     level: 1,
-    mode: 'active',
+    mode: 'automatic',
     unassisted: { runs: 0, lastScore: null, bestScore: null, lastPassedAtMs: null },
     origin: 'built-in',
     engines: ['raft'],
     engine: 'raft',
-    grounding: [],
+    sources: [],
     members: 3,
     runs: 0,
     lastScore: null,
@@ -36,14 +36,14 @@ it('marks a drill stale after 30 days', () => {
 it('searches both languages and filters by mode, level and staleness', () => {
   const all = [
     drill('D01', { title: { en: 'Leader crash', zh: '领导者崩溃' } }),
-    drill('D02', { level: 4, mode: 'passive', ...passed(1) }),
+    drill('D02', { level: 4, mode: 'manual', ...passed(1) }),
   ];
   const filteredIds = (change: Partial<typeof defaultFilter>) =>
     ids(filterDrills(all, { ...defaultFilter, ...change }, nowMs));
   expect(filteredIds({ search: '领导者' })).toEqual(['D01']);
   expect(filteredIds({ search: 'CRASH leader' })).toEqual(['D01']);
   expect([
-    filteredIds({ mode: 'passive' }),
+    filteredIds({ mode: 'manual' }),
     filteredIds({ level: 1 }),
     filteredIds({ onlyStale: true }),
   ]).toEqual([['D02'], ['D01'], ['D01']]);

@@ -81,8 +81,8 @@ const comparators: Readonly<Record<CatalogueOrder, Comparator>> = {
   title: (a, b) => searchText(a).localeCompare(searchText(b)),
 };
 
-function searchText({ id, title, grounding }: DrillSummary): string {
-  return [title, ...grounding, id]
+function searchText({ id, title, sources }: DrillSummary): string {
+  return [title, ...sources, id]
     .map((text) => (typeof text === 'string' ? text : `${text.en} ${text.zh}`))
     .join(' ')
     .toLowerCase();

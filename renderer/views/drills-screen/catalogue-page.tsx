@@ -2,7 +2,6 @@
 import { Shuffle } from 'lucide-react';
 import { useState } from 'react';
 import type { DrillSummary } from '#api/drills/drills.ts';
-import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 import { selectEngine, selectNow, selectPreferences } from '#renderer/store/selectors.ts';
@@ -121,15 +120,14 @@ function Filters(props: {
         value={filter.mode ?? ''}
         onChange={({ target: { value } }) =>
           change({
-            mode:
-              value === released.drillMode.automatic || value === released.drillMode.manual ? value : null,
+            mode: value === 'automatic' || value === 'manual' ? value : null,
           })
         }
         className="w-32"
       >
         <option value="">{t('drills.anyRecovery')}</option>
-        <option value={released.drillMode.automatic}>{t('drills.active')}</option>
-        <option value={released.drillMode.manual}>{t('drills.passive')}</option>
+        <option value="automatic">{t('drills.automatic')}</option>
+        <option value="manual">{t('drills.manual')}</option>
       </Select>
       <Segmented
         label={t('drills.engine')}

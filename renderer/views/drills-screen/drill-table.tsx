@@ -50,7 +50,7 @@ export function DrillTable({ drills }: { readonly drills: readonly DrillSummary[
 function DrillRow({ drill }: { readonly drill: DrillSummary }) {
   const t = useTranslate();
   const localText = useLocalText();
-  const incident = drill.grounding.map((text) => incidentName(localText(text))).find((name) => name !== null);
+  const incident = drill.sources.map((text) => incidentName(localText(text))).find((name) => name !== null);
   return (
     <tr className="border-t border-line hover:bg-hover">
       <th scope="row" className={`${cell} font-medium`}>

@@ -1,7 +1,6 @@
 /** Badges for a drill's difficulty, duration and recovery mode. */
 import { Hand, Sparkles } from 'lucide-react';
 import type { DrillSummary } from '#api/drills/drills.ts';
-import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { drillLevels } from '#renderer/store/preference-values.ts';
 import { classNames } from '#renderer/ui/class-names.ts';
@@ -38,11 +37,11 @@ export function Duration({ drill: { duration } }: { readonly drill: DrillSummary
 
 export function Mode({ mode }: { readonly mode: DrillSummary['mode'] }) {
   const t = useTranslate();
-  const Icon = mode === released.drillMode.manual ? Hand : Sparkles;
+  const Icon = mode === 'manual' ? Hand : Sparkles;
   return (
     <span className="inline-flex items-center gap-1 text-xs whitespace-nowrap text-ink-2">
       <Icon size="0.8125rem" aria-hidden />
-      {t(mode === released.drillMode.manual ? 'drills.passive' : 'drills.active')}
+      {t(mode === 'manual' ? 'drills.manual' : 'drills.automatic')}
     </span>
   );
 }

@@ -2,7 +2,6 @@
 
 import { Fragment } from 'react';
 import type { LocalText } from '#api/drills/drills.ts';
-import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 import { entryRoutes, routeHash, type Screen } from '#renderer/store/route.ts';
@@ -16,9 +15,7 @@ const commandScreens: readonly {
   readonly label: LabelKey;
 }[] = [
   {
-    command: new RegExp(
-      `^muster (doctor|recover|rebuild|${released.rebuild.method}|wal|directory|repair)\\b`,
-    ),
+    command: /^muster (doctor|recover|rebuild|rebuild|wal|directory|repair)\b/,
     screen: 'recovery',
     label: 'nav.recovery',
   },

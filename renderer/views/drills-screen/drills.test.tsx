@@ -92,7 +92,7 @@ describe('drill panel', () => {
   });
 
   it('asks only for the setting once the cause and the members are correct', async () => {
-    const diagnosis: Diagnosis = { members: [2], cause: 'wrongConfiguration' };
+    const diagnosis: Diagnosis = { members: [2], cause: 'misconfiguration' };
     scripted.server.responses.set('drill.diagnose', {
       right: true,
       partly: false,
@@ -175,7 +175,7 @@ describe('drill panel', () => {
     expect([button('Submit diagnosis').disabled, sent('drill.diagnose')]).toEqual([true, []]);
     fireEvent.click(button('Submit without a member'));
     await scripted.advance(0);
-    expect(sent('drill.diagnose')[0]?.input).toEqual({ members: [], cause: 'processEnded' });
+    expect(sent('drill.diagnose')[0]?.input).toEqual({ members: [], cause: 'processTerminated' });
   });
 
   it('shows planned work as a task without an incident or a root cause', async () => {
@@ -217,7 +217,7 @@ describe('drill panel', () => {
     fireEvent.click(screen.getByRole('option', { name: 'Process crashed or stopped' }));
     fireEvent.click(button('Submit diagnosis'));
     await scripted.advance(0);
-    const diagnosis: Diagnosis = { members: [1, 3], cause: 'processEnded' };
+    const diagnosis: Diagnosis = { members: [1, 3], cause: 'processTerminated' };
     expect([sent('drill.declare').length, sent('drill.diagnose')[0]?.input]).toEqual([1, diagnosis]);
     await updateRun({ diagnoses: [{ atMs: 20_000, diagnosis, right: false, partly: true }] });
     screen.getByText('Right cause, wrong members');
@@ -272,7 +272,9 @@ describe('drill panel', () => {
       disturbed: [1],
       problem: null,
     } as const;
-    const unsafe = [{ kind: 'twoVotersDown', weight: 6, why: 'This stopped a majority of voters.' }] as const;
+    const unsafe = [
+      { kind: 'twoVotersDown', penalty: 6, why: 'This stopped a majority of voters.' },
+    ] as const;
     await open('#/overview', sampleRun());
     await updateRun({
       actions: [
@@ -346,7 +348,7 @@ describe('drill panel', () => {
   it('shows the cost of the doctor in advance, and then its findings', async () => {
     const healthy = sampleEnsemble();
     const reasons = [
-      { kind: 'memberDown', member: 2, state: 'crashed', words: null, sinceMs: noon } as const,
+      { kind: 'memberDown', member: 2, state: 'crashed', lastOutput: null, sinceMs: noon } as const,
     ];
     const ensemble = { ...healthy, health: { ...healthy.health, reasons } };
     scripted.server.responses.set('drill.doctor', { ensemble, conditions: [] });

@@ -53,7 +53,7 @@ export function ReportPage({
   const document = query.last?.value ?? null;
   const isEnabled = document !== null && !document.isProvisional;
   const hasFailed = document?.hasFailed === true;
-  const failures = useQuery('explanation.list', { run }, { isEnabled }).query.last?.value ?? [];
+  const failures = useQuery('account.list', { run }, { isEnabled }).query.last?.value ?? [];
   if (document?.isProvisional) return <ReportFrame page={document.text} />;
   return (
     <div className="flex min-h-full flex-col">

@@ -45,7 +45,7 @@ export function ClientFaultForm(props: { readonly target: string; readonly onInj
 function SingleFault({ target, onInjected }: { readonly target: string; readonly onInjected: () => void }) {
   const t = useTranslate();
   const { state, send } = useCommand('fault.inject');
-  const [mode, setMode] = useState<FaultOf<'client'>['how']>('disconnect');
+  const [mode, setMode] = useState<FaultOf<'client'>['mode']>('disconnect');
   const [path, setPath] = useState('');
   return (
     <form
@@ -53,17 +53,17 @@ function SingleFault({ target, onInjected }: { readonly target: string; readonly
       className="flex flex-col gap-2"
       onSubmit={async (event) => {
         event.preventDefault();
-        const fault = { kind: 'client', how: mode, path: (mode === 'loseReply' && path) || '/' } as const;
+        const fault = { kind: 'client', mode, path: (mode === 'loseReply' && path) || '/' } as const;
         const injected = await send({ fault, target, durationMs: null, probability: 1, seed: null });
         if (injected.ok) onInjected();
       }}
     >
-      <fieldset aria-label={t('faults.field.how')} className="flex flex-col gap-2">
+      <fieldset aria-label={t('faults.field.mode')} className="flex flex-col gap-2">
         {actions.map(([action, label]) => (
           <label key={action} className="flex items-start gap-2">
             <input
               type="radio"
-              name="how"
+              name="mode"
               className="mt-1 accent-accent"
               checked={action === mode}
               onChange={() => setMode(action)}

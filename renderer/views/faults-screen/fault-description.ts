@@ -1,7 +1,6 @@
 /** Localized descriptions of a fault's effect and duration. */
 import type { Fault, FaultOf, FaultRequest } from '#api/faults/faults.ts';
 import { unreachable } from '#base/assert.ts';
-import { released } from '#base/released-names.ts';
 import type { NumberFormats } from '#renderer/format/numbers.ts';
 import type { Translate } from '#renderer/i18n/translate.ts';
 import { choiceLabels } from './field-format.ts';
@@ -49,26 +48,28 @@ export function describeFaultEffect(
     case 'crashAt':
       return t('faults.effect.crashAt', { members, place: choice(fault.point) });
     case 'client':
-      return t(clientEffects[fault.how]);
+      return t(clientEffects[fault.mode]);
     case 'slowDisk':
       return t('faults.effect.slowDisk', { members, time: time(fault.delayMs) });
     case 'writeErrors':
-      return fault.how === 'failing'
+      return fault.mode === 'failing'
         ? t('faults.effect.diskFails', { members })
         : t('faults.effect.diskFull', { members, bytes: formats.bytes(fault.freeBytes) });
-    case released.fault.tornWrite:
-      return t(fault.how === 'logHeader' ? 'faults.effect.logHeader' : 'faults.effect.tearTail', { members });
+    case 'tornWrite':
+      return t(fault.mode === 'logHeader' ? 'faults.effect.logHeader' : 'faults.effect.tornWrite', {
+        members,
+      });
     case 'flipBits':
       if (fault.part === 'recordLength') return t('faults.effect.recordLength', { members });
       return fault.part.endsWith('Epoch')
         ? t('faults.effect.lowerEpoch', { members, file: fault.part })
         : t('faults.effect.flipBits', { members, count: fault.bytes, place: choice(fault.part) });
-    case released.fault.ignoreFsync:
+    case 'ignoreFsync':
       return fault.powerCutAfterMs === null
-        ? t('faults.effect.lieAboutSync', { members })
+        ? t('faults.effect.ignoreFsync', { members })
         : t('faults.effect.ignoredFsyncWithPowerLoss', { members, time: time(fault.powerCutAfterMs) });
     case 'deleteFiles':
-      return t('faults.effect.deleteFiles', { members, what: choice(fault.what) });
+      return t('faults.effect.deleteFiles', { members, what: choice(fault.files) });
     case 'skewClock':
       return t('faults.effect.skewClock', {
         members,
@@ -77,14 +78,14 @@ export function describeFaultEffect(
       });
     case 'misconfigure':
       return describeMisconfiguration(t, fault, members);
-    case released.fault.addInvalidMember:
-      return fault.how === released.invalidMember.duplicate
+    case 'addInvalidMember':
+      return fault.mode === 'duplicate'
         ? t('faults.effect.addTwice', { members })
         : t('faults.effect.addUnreachable');
-    case released.fault.startRemovedMember:
+    case 'startRemovedMember':
       return t('faults.effect.startRemovedMember', { members });
-    case released.fault.disruptApply:
-      return fault.how === 'stall'
+    case 'disruptApply':
+      return fault.mode === 'stall'
         ? t('faults.effect.stallApply', { members })
         : t('faults.effect.skipApply', { members, count: fault.entries, path: fault.path });
     case 'load':
@@ -100,17 +101,17 @@ function choiceText(t: Translate, name: string): string {
 
 function describeMisconfiguration(
   t: Translate,
-  { what, name, value }: FaultOf<'misconfigure'>,
+  { setting, name, value }: FaultOf<'misconfigure'>,
   members: string,
 ): string {
-  if (name === null) return t('faults.effect.misconfigure', { members, what: choiceText(t, what) });
-  const file = what === 'property' ? 'zoo.cfg' : 'java.env';
+  if (name === null) return t('faults.effect.misconfigure', { members, what: choiceText(t, setting) });
+  const file = setting === 'property' ? 'zoo.cfg' : 'java.env';
   return t('faults.effect.setProperty', { members, name, value: String(value), file });
 }
 
 function describeLoad(
   { t, formats }: FormatContext,
-  { how: mode, clients: count, perSecond: rate, path, sizeBytes }: FaultOf<'load'>,
+  { mode, clients: count, perSecond: rate, path, sizeBytes }: FaultOf<'load'>,
   members: string,
 ): string {
   const size = formats.bytes(sizeBytes);
@@ -126,8 +127,8 @@ type LinkFault = Extract<
   {
     readonly kind:
       | 'partition'
-      | typeof released.fault.oneWayPartition
-      | typeof released.fault.partialPartition
+      | 'oneWayPartition'
+      | 'partialPartition'
       | 'delayLinks'
       | 'unreliableLinks'
       | 'throttleLinks'
@@ -141,12 +142,12 @@ function describeLinkFault({ t, formats }: FormatContext, fault: LinkFault, memb
   switch (fault.kind) {
     case 'partition':
       return t('faults.effect.partition', { members });
-    case released.fault.oneWayPartition:
+    case 'oneWayPartition':
       return fault.direction === 'to'
         ? t('faults.effect.cutTo', { members })
         : t('faults.effect.cutFrom', { members });
-    case released.fault.partialPartition:
-      return t('faults.effect.cutPartly', { members });
+    case 'partialPartition':
+      return t('faults.effect.partialPartition', { members });
     case 'delayLinks':
       return t('faults.effect.delayLinks', {
         members,
@@ -165,11 +166,11 @@ function describeLinkFault({ t, formats }: FormatContext, fault: LinkFault, memb
     case 'throttleLinks':
       return t('faults.effect.throttleLinks', { members, bytes: formats.bytes(fault.bytesPerSecond) });
     case 'breakConnections':
-      return fault.how === 'halfOpen'
+      return fault.mode === 'halfOpen'
         ? t('faults.effect.halfOpen', { members })
         : t('faults.effect.reset', { members, time: time(fault.everyMs) });
     case 'clientLinks':
-      return fault.how === 'cut'
+      return fault.mode === 'cut'
         ? t('faults.effect.cutClients', { members, share: percent(fault.clients) })
         : t('faults.effect.delayClients', {
             members,

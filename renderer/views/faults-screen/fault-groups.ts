@@ -1,6 +1,5 @@
 /** Display names of the fault types, and their grouping by layer. */
 import type { FaultKind } from '#api/faults/faults.ts';
-import { released } from '#base/released-names.ts';
 import { type FaultMetadata, faultCatalogue } from '#engine/fault-injection/catalogue.ts';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 
@@ -33,8 +32,8 @@ export const faultNames: Readonly<Record<FaultKind, LabelKey>> = {
   starve: 'faults.name.starve',
   crashAt: 'faults.name.crashAt',
   partition: 'faults.name.partition',
-  [released.fault.oneWayPartition]: 'faults.name.cutOneWay',
-  [released.fault.partialPartition]: 'faults.name.cutPartly',
+  oneWayPartition: 'faults.name.oneWayPartition',
+  partialPartition: 'faults.name.partialPartition',
   delayLinks: 'faults.name.delayLinks',
   unreliableLinks: 'faults.name.unreliableLinks',
   throttleLinks: 'faults.name.throttleLinks',
@@ -43,14 +42,14 @@ export const faultNames: Readonly<Record<FaultKind, LabelKey>> = {
   client: 'faults.name.client',
   slowDisk: 'faults.name.slowDisk',
   writeErrors: 'faults.name.writeErrors',
-  [released.fault.tornWrite]: 'faults.name.tearTail',
+  tornWrite: 'faults.name.tornWrite',
   flipBits: 'faults.name.flipBits',
-  [released.fault.ignoreFsync]: 'faults.name.lieAboutSync',
+  ignoreFsync: 'faults.name.ignoreFsync',
   deleteFiles: 'faults.name.deleteFiles',
   skewClock: 'faults.name.skewClock',
   misconfigure: 'faults.name.misconfigure',
-  [released.fault.addInvalidMember]: 'faults.name.misuseMembership',
-  [released.fault.startRemovedMember]: 'faults.name.startRemovedMember',
-  [released.fault.disruptApply]: 'faults.name.disruptApply',
+  addInvalidMember: 'faults.name.addInvalidMember',
+  startRemovedMember: 'faults.name.startRemovedMember',
+  disruptApply: 'faults.name.disruptApply',
   load: 'faults.name.load',
 };

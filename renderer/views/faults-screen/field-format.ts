@@ -1,6 +1,5 @@
 /** Labels, units and input conversion for fault parameters. */
 import type { FaultField } from '#api/faults/fault-fields.ts';
-import { released } from '#base/released-names.ts';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 
 const labels: Readonly<Record<string, LabelKey>> = {
@@ -16,21 +15,22 @@ const labels: Readonly<Record<string, LabelKey>> = {
   duplicate: 'faults.field.duplicate',
   reorder: 'faults.field.reorder',
   bytesPerSecond: 'faults.field.bytesPerSecond',
-  how: 'faults.field.how',
+  mode: 'faults.field.mode',
   everyMs: 'faults.field.everyMs',
   freeBytes: 'faults.field.freeBytes',
-  leave: 'faults.field.leave',
+  stateAfter: 'faults.field.stateAfter',
   part: 'faults.field.part',
   bytes: 'faults.field.bytes',
   powerCutAfterMs: 'faults.field.powerCutAfterMs',
-  what: 'faults.field.what',
+  files: 'faults.field.files',
+  setting: 'faults.field.setting',
   offsetMs: 'faults.field.offsetMs',
   rate: 'faults.field.rate',
   entries: 'faults.field.entries',
   path: 'faults.field.path',
   clients: 'faults.field.clients',
   perSecond: 'faults.field.perSecond',
-  grows: 'faults.field.grows',
+  rampUp: 'faults.field.rampUp',
   flag: 'faults.field.flag',
   sizeBytes: 'faults.field.sizeBytes',
   name: 'faults.field.name',
@@ -68,7 +68,7 @@ export const choiceLabels: Readonly<Record<string, LabelKey>> = {
   memberId: 'faults.choice.memberId',
   dataFolder: 'faults.choice.dataFolder',
   unreachable: 'faults.choice.unreachable',
-  [released.invalidMember.duplicate]: 'faults.choice.twice',
+  duplicate: 'faults.choice.duplicate',
   stall: 'faults.choice.stall',
   skip: 'faults.choice.skip',
   retryStorm: 'faults.choice.retryStorm',
@@ -94,7 +94,7 @@ export const choiceLabels: Readonly<Record<string, LabelKey>> = {
 };
 
 export function fieldLabel({ name }: FaultField): LabelKey {
-  return labels[name] ?? 'faults.field.how';
+  return labels[name] ?? 'faults.field.mode';
 }
 
 /** Fractions are stored as 0 to 1 and displayed as percentages. */

@@ -43,7 +43,7 @@ export function LinksTab() {
   if (ensemble === null) return null;
   const { members, leader } = ensemble;
   const ids = members.map(({ id }) => id);
-  const voters = members.flatMap(({ id, standing }) => (standing === 'voter' ? [id] : []));
+  const voters = members.flatMap(({ id, membership }) => (membership === 'voter' ? [id] : []));
   const cut = cutLinks(members);
   const isBusy = cutting.state.kind === 'running' || !live;
   const apply = async (cuts: Cuts) => {

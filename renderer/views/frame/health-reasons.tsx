@@ -103,9 +103,9 @@ function Reason({
         </>
       }
     >
-      {'words' in reason && reason.words !== null && (
+      {'lastOutput' in reason && reason.lastOutput !== null && (
         <p className="text-xs break-words text-ink-3">
-          <ServerText text={reason.words} />
+          <ServerText text={reason.lastOutput} />
         </p>
       )}
       <p className="text-ink-2">

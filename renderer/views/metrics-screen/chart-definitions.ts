@@ -1,7 +1,6 @@
 /** Definitions of the metric charts: source, unit and aggregation. */
 import { byImplementation, type EngineName } from '#api/engine/engines.ts';
 import type { ClientMetric, MemberMetric } from '#api/history/metrics.ts';
-import { released } from '#base/released-names.ts';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 import type { MetricQuantile } from '#renderer/store/metrics-preferences.ts';
 
@@ -64,7 +63,7 @@ const metricCharts: readonly MetricChart[] = [
       lines: [
         { metric: 'clientWrites', label: 'metrics.writes' },
         { metric: 'clientReads', label: 'metrics.reads' },
-        { metric: released.metric.clientFailures, label: 'metrics.failures' },
+        { metric: 'clientFailures', label: 'metrics.failures' },
       ],
     },
   },

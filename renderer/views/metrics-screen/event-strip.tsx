@@ -4,7 +4,6 @@ import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { classifyEvent } from '#api/history/events.ts';
 import { describeTimeline } from '#api/timeline/describe-timeline.ts';
 import type { TimelineData } from '#api/timeline/lane-model.ts';
-import { released } from '#base/released-names.ts';
 import { useEngine, useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { ChartBand, TimeRange } from '#renderer/ui/chart-model.ts';
 import { TimelineChart } from '#renderer/ui/timeline/timeline-chart.tsx';
@@ -47,7 +46,7 @@ export function useMetricLanes(range: TimeRange, events: readonly EnsembleEvent[
 const hasOwnMark: ReadonlySet<EnsembleEvent['kind']> = new Set([
   'leaderElected',
   'memberRestarted',
-  released.event.recoveryStarted,
+  'recoveryStarted',
 ]);
 
 /** Each chart shades the stops of the writes. It names a mark only on hover, so that nothing competes with the data. */

@@ -2,7 +2,6 @@
 import { CircleAlert } from 'lucide-react';
 import { type RefObject, useState } from 'react';
 import type { ChangePlan, ChangeRequest } from '#api/ensemble/changes.ts';
-import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Checkbox } from '#renderer/ui/checkbox.tsx';
@@ -35,7 +34,7 @@ export function ChangeDialog(props: {
   const [promote, setPromote] = useState(true);
   const request: ChangeRequest = change.kind === 'add' ? { kind: 'add', promote } : change;
   const { query } = useQuery('change.plan', { change: request }, { everyMs: 2_000 });
-  const startCommand = useCommand(released.command.changeStart);
+  const startCommand = useCommand('change.start');
   const plan = query.last?.value ?? null;
   const isReady = plan !== null && plan.refusals.length === 0 && startCommand.state.kind !== 'running';
   const start = async () => {

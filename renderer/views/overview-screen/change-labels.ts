@@ -1,11 +1,10 @@
 /** Localized titles and step labels for membership changes. */
 import type { ChangeKind, ChangeStep, PlannedStep } from '#api/ensemble/changes.ts';
-import { released } from '#base/released-names.ts';
 import type { LabelKey, Translate } from '#renderer/i18n/translate.ts';
 
 export const stepLabels: Readonly<Record<ChangeStep, LabelKey>> = {
   handOver: 'step.transferLeadership',
-  [released.changeStep.removeMember]: 'step.removeMember',
+  removeMember: 'step.removeMember',
   stopProcess: 'step.stopProcess',
   archive: 'step.archive',
   makeDirectory: 'step.makeDirectory',
@@ -28,7 +27,7 @@ export function stepDetail(t: Translate, { step, facts }: PlannedStep): string |
   if (step === 'archive' && to !== undefined) return String(to);
   if (step === 'makeDirectory' && folder !== undefined) return String(folder);
   if (step === 'catchUp' && entries !== undefined) return t('step.entries', { count: Number(entries) });
-  if (step === released.changeStep.removeMember && votersLeft !== undefined)
+  if (step === 'removeMember' && votersLeft !== undefined)
     return t('step.votersLeft', { voters: String(votersLeft).split(',').join(', ') });
   return null;
 }

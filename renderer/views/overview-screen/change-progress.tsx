@@ -1,7 +1,6 @@
 /** Progress of the current membership change. A failed or interrupted change can be resumed or aborted. */
 import { Check, CircleAlert, CirclePause, LoaderCircle } from 'lucide-react';
 import type { ChangeStep, EnsembleChange } from '#api/ensemble/changes.ts';
-import { released } from '#base/released-names.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectNow } from '#renderer/store/selectors.ts';
@@ -94,7 +93,7 @@ function Step(props: { readonly step: ChangeStep; readonly done: boolean; readon
 function ResumeOrAbort({ error }: { readonly error: DisplayText | null }) {
   const t = useTranslate();
   const resume = useCommand('change.continue');
-  const abort = useCommand(released.command.changeAbort);
+  const abort = useCommand('change.abort');
   const isBusy = resume.state.kind === 'running' || abort.state.kind === 'running';
   const [failed] = [resume.state, abort.state].flatMap((state) =>
     state.kind === 'failed' ? [state.failure] : [],

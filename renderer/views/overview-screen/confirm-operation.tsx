@@ -4,7 +4,6 @@ import { unresponsiveAfterMs } from '#api/engine/engine-terms.ts';
 import type { EnsembleView, MemberView } from '#api/ensemble/ensemble.ts';
 import { toleranceOf } from '#api/findings/tolerance.ts';
 import { majorityOf } from '#base/majority.ts';
-import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectEnsemble } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
@@ -151,16 +150,15 @@ function predictLossImpact(ensemble: EnsembleView, member: MemberView): LossImpa
 /** Uses the same criteria for an available voter as the server's health rules. */
 function isAvailableVoter(
   { health, leader, members, unassisted }: EnsembleView,
-  { id, standing, process, report, reportedAtMs }: MemberView,
+  { id, membership, process, report, reportedAtMs }: MemberView,
 ): boolean {
-  if (standing !== 'voter') return false;
+  if (membership !== 'voter') return false;
   if (process.kind !== 'up' || report === null || !report.serving || report.leader !== leader) return false;
   // Without findings, only the age of its last report identifies an unresponsive member.
   if (unassisted)
     return members.every((other) => (other.reportedAtMs ?? 0) - (reportedAtMs ?? 0) <= unresponsiveAfterMs);
   return !health.reasons.some(
     (reason) =>
-      (reason.kind === released.finding.memberUnresponsive || reason.kind === 'memberLagging') &&
-      reason.member === id,
+      (reason.kind === 'memberUnresponsive' || reason.kind === 'memberLagging') && reason.member === id,
   );
 }

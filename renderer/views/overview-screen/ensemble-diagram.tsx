@@ -129,7 +129,7 @@ function Drawing(props: {
         />
       ))}
       {members.map((member) => {
-        const { id, standing } = member;
+        const { id, membership } = member;
         const condition = conditionIn(ensemble, member, evaluatedAtMs);
         const [problem = null] = memberProblems(ensemble, id);
         const lag = lags.get(id) ?? null;
@@ -143,7 +143,7 @@ function Drawing(props: {
               position={position}
               radius={layout.radius}
               problem={problem?.kind ?? null}
-              isLearner={standing !== 'voter' && standing !== 'lost'}
+              isLearner={membership !== 'voter' && membership !== 'lost'}
               progress={progressForLag(lag)}
               justElected={isNewLeader && id === leader}
               selected={route.screen === 'overview' && route.member === id}

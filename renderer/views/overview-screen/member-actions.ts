@@ -16,7 +16,6 @@ import {
 } from 'lucide-react';
 import type { ActionPlan, ChangePlan } from '#api/ensemble/changes.ts';
 import type { EnsembleView, MemberView } from '#api/ensemble/ensemble.ts';
-import { released } from '#base/released-names.ts';
 import type { Translate } from '#renderer/i18n/translate.ts';
 import type { MemberOperation } from '#renderer/store/operation.ts';
 import { conditionLabels, conditionOf } from '../shared/member-display/member-state.ts';
@@ -95,7 +94,7 @@ export function disabledReason(
   const { kind } = member.process;
   if (action === 'isolate' && isDrill) return t('refusal.drill');
   if (action === 'isolate' && ensemble.members.length === 1) return t('refusal.alone');
-  if (action === 'start' && (member.standing === 'lost' || member.standing === released.memberState.creating))
+  if (action === 'start' && (member.membership === 'lost' || member.membership === 'creating'))
     return t('refusal.noDirectory');
   if (when !== null && !when.includes(kind))
     return t('refusal.state', {

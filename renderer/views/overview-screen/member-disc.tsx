@@ -18,7 +18,6 @@ import {
   Wrench,
   X,
 } from 'lucide-react';
-import { released } from '#base/released-names.ts';
 import type { MemberCondition } from '../shared/member-display/member-state.ts';
 import type { MemberProblemKind } from './member-problems.ts';
 import type { Point } from './ring-geometry.ts';
@@ -91,15 +90,15 @@ const problemIcons: Readonly<Record<MemberProblemKind, LucideIcon>> = {
   starved: Snail,
   memberLagging: Snail,
   applyStalled: Pause,
-  [released.finding.diskError]: HardDrive,
+  diskError: HardDrive,
   slowDisk: HardDrive,
   diverged: GitFork,
   memberRepairing: Wrench,
   memberFenced: ShieldBan,
   memberLost: X,
-  [released.finding.clockSkew]: Clock,
+  clockSkew: Clock,
   overload: CircleGauge,
-  [released.finding.removedMemberRunning]: FolderX,
+  removedMemberRunning: FolderX,
   restartPending: RotateCw,
 };
 

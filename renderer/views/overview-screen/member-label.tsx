@@ -43,7 +43,7 @@ export interface LabelProps {
 export function MemberLabel(props: LabelProps) {
   const t = useTranslate();
   const { member, condition } = props;
-  const isLearner = member.standing === 'learner' && condition === 'follower';
+  const isLearner = member.membership === 'learner' && condition === 'follower';
   const title = t(isLearner ? 'membershipStatus.learner' : conditionLabels[condition]);
   return <DiscLabel {...props} title={title} lines={useLines(props)} />;
 }

@@ -185,7 +185,7 @@ function MemberLinks({ member }: { readonly member: MemberView }) {
         <MenuItem
           icon={<FolderCog size="0.875rem" />}
           label={t('serverFiles.open')}
-          onSelect={() => navigate({ screen: 'recovery', way: null, member: id })}
+          onSelect={() => navigate({ screen: 'recovery', method: null, member: id })}
         />
       )}
       {openFolder !== null && (

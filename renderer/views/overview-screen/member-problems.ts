@@ -1,7 +1,6 @@
 /** Short labels for a member's health findings, most severe first. */
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { HealthReason } from '#api/findings/health.ts';
-import { released } from '#base/released-names.ts';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 
 /** Excludes findings that the process state already shows. */
@@ -12,15 +11,15 @@ const problemLabels = {
   starved: 'problem.starved',
   memberLagging: 'problem.lagging',
   applyStalled: 'problem.applyStalled',
-  [released.finding.diskError]: 'problem.diskFailing',
+  diskError: 'problem.diskFailing',
   slowDisk: 'problem.slowDisk',
   diverged: 'problem.diverged',
   memberRepairing: 'problem.repairing',
   memberFenced: 'problem.fenced',
   memberLost: 'problem.lost',
-  [released.finding.clockSkew]: 'problem.clockOff',
+  clockSkew: 'problem.clockSkew',
   overload: 'problem.overload',
-  [released.finding.removedMemberRunning]: 'problem.removedStillRunning',
+  removedMemberRunning: 'problem.removedStillRunning',
   restartPending: 'problem.restartPending',
 } as const satisfies Partial<Record<HealthReason['kind'], LabelKey>>;
 export type MemberProblemKind = keyof typeof problemLabels;
@@ -40,7 +39,7 @@ export function memberProblems(
 ): readonly MemberProblem[] {
   return health.reasons.flatMap((reason) => {
     if (!('member' in reason) || reason.member !== member || !isProblemKind(reason.kind)) return [];
-    const isFull = reason.kind === released.finding.diskError && reason.disk === 'full';
+    const isFull = reason.kind === 'diskError' && reason.disk === 'full';
     return [{ kind: reason.kind, label: isFull ? 'problem.diskFull' : problemLabels[reason.kind] }];
   });
 }

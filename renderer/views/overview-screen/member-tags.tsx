@@ -13,7 +13,6 @@ import {
 import type { ReactNode } from 'react';
 import { engineTerms } from '#api/engine/engine-terms.ts';
 import type { MemberRole, MemberView } from '#api/ensemble/ensemble.ts';
-import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectEngine, selectEnsemble } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
@@ -46,12 +45,12 @@ export function RoleTag({ member }: { readonly member: MemberView }) {
 export function StatusTags({ member }: { readonly member: MemberView }) {
   const t = useTranslate();
   const ensemble = useSelect(selectEnsemble);
-  const { standing, id } = member;
+  const { membership, id } = member;
   const problems = ensemble === null ? [] : memberProblems(ensemble, id);
   return (
     <>
-      {standing !== 'voter' && (
-        <Tag tone={standing === 'lost' ? 'bad' : 'idle'}>{t(statusLabels[standing])}</Tag>
+      {membership !== 'voter' && (
+        <Tag tone={membership === 'lost' ? 'bad' : 'idle'}>{t(statusLabels[membership])}</Tag>
       )}
       {problems.map(({ kind, label }) => (
         <Tag key={kind} tone="warn">
@@ -63,11 +62,11 @@ export function StatusTags({ member }: { readonly member: MemberView }) {
 }
 
 const statusLabels = {
-  [released.memberState.creating]: 'membershipStatus.making',
+  creating: 'membershipStatus.creating',
   joining: 'membershipStatus.joining',
   learner: 'membershipStatus.learner',
   lost: 'membershipStatus.lost',
-} as const satisfies Record<Exclude<MemberView['standing'], 'voter'>, string>;
+} as const satisfies Record<Exclude<MemberView['membership'], 'voter'>, string>;
 
 const icons: Readonly<Partial<Record<MemberCondition, ReactNode>>> = {
   crashed: <CircleX size="0.875rem" className="text-bad" aria-hidden />,

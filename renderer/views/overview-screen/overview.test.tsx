@@ -195,8 +195,8 @@ describe('Overview screen', () => {
     fireEvent.change(dialog.getByRole('textbox', { name: 'Type 3 to confirm' }), { target: { value: '3' } });
     fireEvent.click(remove);
     await scripted.advance(0);
-    expect(scripted.server.commands.filter(({ name }) => name === 'change.begin')).toEqual([
-      { name: 'change.begin', input: { change: { kind: 'remove', member: 3 } } },
+    expect(scripted.server.commands.filter(({ name }) => name === 'change.start')).toEqual([
+      { name: 'change.start', input: { change: { kind: 'remove', member: 3 } } },
     ]);
   });
 

@@ -11,7 +11,7 @@ import { useOperate } from '../shared/commands/use-operate.ts';
 import { useIsReplay } from '../shared/context/replay-context.tsx';
 
 export function StartButton({
-  member: { id, process, standing },
+  member: { id, process, membership },
   ...placement
 }: { readonly member: MemberView } & Pick<ComponentProps<'button'>, 'className' | 'style'>) {
   const t = useTranslate();
@@ -23,7 +23,7 @@ export function StartButton({
     ),
   );
   const isDown = process.kind === 'crashed' || process.kind === 'stopped';
-  if (isPast || !isDown || standing === 'lost' || lacksDirectory) return null;
+  if (isPast || !isDown || membership === 'lost' || lacksDirectory) return null;
   return (
     <Button
       changes

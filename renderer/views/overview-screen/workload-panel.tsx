@@ -18,7 +18,7 @@ import { WorkloadForm } from './workload-form.tsx';
 import { VerdictSummary } from './workload-verdict.tsx';
 
 /** No extra `cuts`: only writes discarded by a recorded recovery may be lost. */
-const stopInput = { cuts: [] };
+const stopInput = { permittedLosses: [] };
 
 export function Workload() {
   const t = useTranslate();

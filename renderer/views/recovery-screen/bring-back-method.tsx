@@ -1,5 +1,5 @@
 /**
- * The "Bring members back" method (`assemble`) restores quorum without data loss. The most up-to-date member
+ * The "Bring members back" method (`bringBack`) restores quorum without data loss. The most up-to-date member
  * starts first, and members without a readable data directory stay down.
  */
 
@@ -34,8 +34,8 @@ export function BringBackMethod(props: {
   const startable = ensemble.members.filter((member) => !isUp(member) && mayStart(member, scan));
   const steps: readonly MethodStep[] = [
     {
-      title: 'recovery.assemble.inspect',
-      why: 'recovery.assemble.inspectWhy',
+      title: 'recovery.bringBack.inspect',
+      why: 'recovery.bringBack.inspectWhy',
       state: cannotFormQuorum ? 'failed' : 'done',
       by: 'measured',
       open: true,
@@ -52,22 +52,22 @@ export function BringBackMethod(props: {
           }),
     },
     {
-      title: 'recovery.assemble.start',
-      why: 'recovery.assemble.startWhy',
+      title: 'recovery.bringBack.start',
+      why: 'recovery.bringBack.startWhy',
       state: startable.length === 0 ? 'done' : 'now',
       by: 'measured',
       content: <StartMembers ensemble={ensemble} scan={scan} />,
     },
     {
-      title: 'recovery.assemble.links',
-      why: 'recovery.assemble.linksWhy',
+      title: 'recovery.bringBack.links',
+      why: 'recovery.bringBack.linksWhy',
       state: hasLinkProblem ? 'now' : 'done',
       by: 'measured',
       content: <LinkRepairs ensemble={ensemble} />,
     },
     {
-      title: 'recovery.assemble.leader',
-      why: 'recovery.assemble.leaderWhy',
+      title: 'recovery.bringBack.leader',
+      why: 'recovery.bringBack.leaderWhy',
       state: ensemble.leader === null ? 'now' : 'done',
       by: 'measured',
       content: <Campaign ensemble={ensemble} />,
@@ -81,11 +81,11 @@ export function BringBackMethod(props: {
     },
   ];
   // Only findings tell the state of the links.
-  const known = steps.filter(({ title }) => !ensemble.unassisted || title !== 'recovery.assemble.links');
+  const known = steps.filter(({ title }) => !ensemble.unassisted || title !== 'recovery.bringBack.links');
   return (
     <MethodPanel
-      title={t('recovery.method.assemble')}
-      purpose={t('recovery.assemble.purpose')}
+      title={t('recovery.method.bringBack')}
+      purpose={t('recovery.bringBack.purpose')}
       // Skip the directory inspection while the ensemble is serving.
       steps={isServing ? known.slice(1) : known}
     />
@@ -112,8 +112,8 @@ function isUp({ process }: MemberView): boolean {
 }
 
 /** A member that lost its data directory has lost its votes and acknowledged entries, so it must not vote. */
-function mayStart({ id, standing }: MemberView, scan: RecoveryScan | null): boolean {
-  if (standing === 'lost') return false;
+function mayStart({ id, membership }: MemberView, scan: RecoveryScan | null): boolean {
+  if (membership === 'lost') return false;
   if (scan?.unassisted) return true;
   const directory = scan?.members.find(({ member }) => member === id)?.directory;
   return directory === undefined || directory.kind === 'readable';
@@ -133,7 +133,7 @@ function StartMembers(props: { readonly ensemble: EnsembleView; readonly scan: R
           <span className="w-24 font-medium">{t('common.member', { id: member.id })}</span>
           <Tag tone={isUp(member) ? 'ok' : 'idle'}>{t(conditionLabels[conditionOf(member, null)])}</Tag>
           {!mayStart(member, scan) ? (
-            <span className="text-xs text-warn">{t('recovery.assemble.doNotStart')}</span>
+            <span className="text-xs text-warn">{t('recovery.bringBack.doNotStart')}</span>
           ) : (
             startActions(member).map((action) => <FindingActionButton key={action.kind} action={action} />)
           )}

@@ -2,7 +2,6 @@
 
 import { Check, Minus } from 'lucide-react';
 import type { ChangeRequest } from '#api/ensemble/changes.ts';
-import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { changeTitles } from '../overview-screen/change-labels.ts';
 import { CommandButton } from '../shared/commands/command-button.tsx';
@@ -41,7 +40,7 @@ export function ChangePlanView({ request }: { readonly request: ChangeRequest | 
       ))}
       {request !== null && (
         <CommandButton
-          name={released.command.changeStart}
+          name="change.start"
           input={{ change: request }}
           tone={request.kind === 'remove' || request.kind === 'replace' ? 'danger' : 'primary'}
           disabled={plan.refusals.length > 0}

@@ -2,7 +2,6 @@
 
 import { Check, CircleAlert, CircleDashed, LoaderCircle } from 'lucide-react';
 import type { ChangeKind, ChangeStep, EnsembleChange } from '#api/ensemble/changes.ts';
-import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Banner } from '#renderer/ui/banner.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
@@ -12,7 +11,7 @@ import { CommandButton } from '../shared/commands/command-button.tsx';
 import { ServerText } from '../shared/text/server-text.tsx';
 import { useFormats } from '../shared/text/use-formats.ts';
 
-const removalSteps = ['handOver', released.changeStep.removeMember, 'stopProcess', 'archive'] as const;
+const removalSteps = ['handOver', 'removeMember', 'stopProcess', 'archive'] as const;
 const joinSteps = ['makeDirectory', 'introduce', 'addLearner', 'catchUp', 'promote'] as const;
 const stepsOf: Readonly<Record<ChangeKind, readonly ChangeStep[]>> = {
   add: joinSteps,
@@ -24,7 +23,7 @@ const stepsOf: Readonly<Record<ChangeKind, readonly ChangeStep[]>> = {
 export const stepLabels = {
   ...shortStepLabels,
   handOver: 'recovery.step.transferLeadership',
-  [released.changeStep.removeMember]: 'recovery.step.removeMember',
+  removeMember: 'recovery.step.removeMember',
   makeDirectory: 'recovery.step.makeDirectory',
 } as const satisfies Record<ChangeStep, string>;
 
@@ -96,7 +95,7 @@ function CatchingUp({ change }: { readonly change: EnsembleChange }) {
           <Banner
             tone="warn"
             action={
-              <CommandButton name={released.command.componentRepair} input={{ what: 'links', member: null }}>
+              <CommandButton name="component.repair" input={{ component: 'links', member: null }}>
                 {t('recovery.repair.links')}
               </CommandButton>
             }
@@ -125,7 +124,7 @@ function Unfinished({ change }: { readonly change: EnsembleChange }) {
         <CommandButton name="change.continue" input={{}} tone="primary">
           {t('recovery.change.continue')}
         </CommandButton>
-        <CommandButton name={released.command.changeAbort} input={{}}>
+        <CommandButton name="change.abort" input={{}}>
           {t('recovery.change.abort')}
         </CommandButton>
       </div>

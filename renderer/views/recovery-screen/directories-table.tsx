@@ -114,7 +114,7 @@ function DirectoryCells({ member, best }: { readonly member: ScannedMember; read
       <td className={cell}>
         <span className="flex items-center gap-1.5">
           <Tag tone={tone}>{t(label)}</Tag>
-          {member.standing === 'lost' && <Tag tone="idle">{t('membershipStatus.lost')}</Tag>}
+          {member.membership === 'lost' && <Tag tone="idle">{t('membershipStatus.lost')}</Tag>}
           {member.runs && <Tag tone="idle">{t('process.up')}</Tag>}
         </span>
       </td>

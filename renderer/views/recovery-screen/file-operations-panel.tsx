@@ -2,7 +2,6 @@
 import { useState } from 'react';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { DirectoryAction } from '#api/faults/faults.ts';
-import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
@@ -10,7 +9,7 @@ import { Field, Select } from '#renderer/ui/field.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
 import { CommandButton } from '../shared/commands/command-button.tsx';
 
-type Action = DirectoryAction['act'];
+type Action = DirectoryAction['operation'];
 
 const actionLabels = {
   archive: 'recovery.shell.archive',
@@ -75,10 +74,10 @@ export function FileOperationsPanel({ ensemble }: { readonly ensemble: EnsembleV
               )}
             </div>
             <CommandButton
-              name={released.command.directoryModify}
+              name="directory.modify"
               input={{
                 member: chosen.id,
-                act: action,
+                operation: action,
                 from: action === 'copyFrom' ? (source?.id ?? null) : null,
               }}
               tone="danger"

@@ -34,7 +34,7 @@ export function ForceApply(props: {
         disabled={!live || !isLossConfirmed || state.kind === 'running'}
         onConfirm={async () => {
           // Pin the method in the URL, so that its steps stay visible after the recovery.
-          replace({ screen: 'recovery', way: 'force', member: null });
+          replace({ screen: 'recovery', method: 'force', member: null });
           const outcome = await send({ plan: plan.id });
           if (!outcome.ok) props.onChanged();
         }}

@@ -7,7 +7,6 @@ import { useState } from 'react';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '#api/findings/findings.ts';
 import type { RecoveryPreview, RecoveryScan } from '#api/recovery/recovery.ts';
-import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { Failure } from '#renderer/store/failure.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
@@ -69,9 +68,9 @@ function ForceRefused({ scan }: Pick<ForceProps, 'scan'>) {
       purpose={t('recovery.force.purpose')}
       steps={titles.map(([title, why, by]) => ({ title, why, by, state: 'later' }))}
     >
-      {scan !== null && permittedMethod(scan) === released.rebuild.method ? (
+      {scan !== null && permittedMethod(scan) === 'rebuild' ? (
         <RejectionNote reason={t('recovery.refusal.nothingThere')} detail={t('recovery.noDirectory')}>
-          <MethodLink method={released.rebuild.method} />
+          <MethodLink method="rebuild" />
         </RejectionNote>
       ) : (
         <RejectionNote
@@ -82,7 +81,7 @@ function ForceRefused({ scan }: Pick<ForceProps, 'scan'>) {
               : t('recovery.majorityStarts', { members: majority.join(', ') })
           }
         >
-          <MethodLink method="assemble" />
+          <MethodLink method="bringBack" />
         </RejectionNote>
       )}
     </MethodPanel>

@@ -53,5 +53,7 @@ export function LossConfirmation(props: {
 }
 
 export function unreadableMembers(members: readonly ScannedMember[]): readonly ScannedMember[] {
-  return members.filter(({ directory, standing }) => directory.kind !== 'readable' && standing !== 'lost');
+  return members.filter(
+    ({ directory, membership }) => directory.kind !== 'readable' && membership !== 'lost',
+  );
 }

@@ -1,6 +1,5 @@
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { RecoveryScan, ScannedMember } from '#api/recovery/recovery.ts';
-import { released } from '#base/released-names.ts';
 import { FindingActionButton } from '../shared/findings/finding-action-button.tsx';
 import { FenceFacts } from './fence-facts.tsx';
 import { LossConfirmation } from './loss-confirmation.tsx';
@@ -23,7 +22,7 @@ export function confirmLossStep(
 
 /** The recovery stops members and fences old directories itself. Only stray processes need the operator. */
 export function fenceStep({ health }: EnsembleView, scan: RecoveryScan): MethodStep {
-  const stray = health.reasons.find((reason) => reason.kind === released.finding.removedMemberRunning);
+  const stray = health.reasons.find((reason) => reason.kind === 'removedMemberRunning');
   const running = scan.members.filter(({ runs }) => runs).map(({ member }) => member);
   return {
     title: 'recovery.force.fence',
@@ -34,9 +33,7 @@ export function fenceStep({ health }: EnsembleView, scan: RecoveryScan): MethodS
       <div className="flex flex-col gap-2">
         <FenceFacts running={running} stray={stray?.member ?? null} />
         {stray !== undefined && (
-          <FindingActionButton
-            action={{ kind: 'repair', what: released.component.removedMembers, member: null }}
-          />
+          <FindingActionButton action={{ kind: 'repair', component: 'removedMembers', member: null }} />
         )}
       </div>
     ),

@@ -1,6 +1,5 @@
 /** Lists the recovery methods, least disruptive first, and marks that of the next step. Above an open one, they take one line. */
 
-import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 import { type RecoveryMethodName, recoveryMethods, routeHash } from '#renderer/store/route.ts';
@@ -10,10 +9,10 @@ import { Tag } from '#renderer/ui/tag.tsx';
 import { methodLabels } from './method-link.tsx';
 
 const useCases = {
-  assemble: 'recovery.use.assemble',
+  bringBack: 'recovery.use.bringBack',
   members: 'recovery.use.members',
   force: 'recovery.use.force',
-  [released.rebuild.method]: 'recovery.use.rebuild',
+  rebuild: 'recovery.use.rebuild',
 } as const satisfies Record<RecoveryMethodName, LabelKey>;
 
 export function MethodsPanel(props: {
@@ -25,7 +24,7 @@ export function MethodsPanel(props: {
   const links = recoveryMethods.map((method) => (
     <li key={method}>
       <a
-        href={routeHash({ screen: 'recovery', way: method, member: null })}
+        href={routeHash({ screen: 'recovery', method, member: null })}
         title={isFolded ? t(useCases[method]) : undefined}
         {...(method === props.shown ? { 'aria-current': 'true' as const } : {})}
         className={classNames(

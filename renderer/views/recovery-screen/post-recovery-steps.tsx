@@ -1,7 +1,6 @@
 /** Steps after a forced recovery or rebuild: replace lost members, verify, and check the clients. */
 
 import type { EnsembleView, MemberView } from '#api/ensemble/ensemble.ts';
-import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useBlocked } from '#renderer/ui/blocked.tsx';
 import { Checkbox } from '#renderer/ui/checkbox.tsx';
@@ -20,7 +19,7 @@ export function usePostRecoverySteps(
 ): readonly MethodStep[] {
   const checks = useRecoveryChecks(ensemble);
   const confirmations = useConfirmations();
-  const missing = ensemble.members.filter(({ standing }) => standing !== 'voter');
+  const missing = ensemble.members.filter(({ membership }) => membership !== 'voter');
   const allVoters = missing.length === 0;
   const isVerified = isRecovered && allVoters && allChecksPassed(checks);
   const confirmationKey = `clients ${recoveryId}`;
@@ -71,7 +70,7 @@ function MissingMembers(props: { readonly ensemble: EnsembleView; readonly missi
       {waiting.map(({ id }) => (
         <CommandButton
           key={id}
-          name={released.command.changeStart}
+          name="change.start"
           input={{ change: { kind: 'replace', member: id } }}
           tone={isBusy ? 'plain' : 'primary'}
           disabled={isBusy}

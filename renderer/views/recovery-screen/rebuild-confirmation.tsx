@@ -1,7 +1,6 @@
 /** Preview and typed confirmation of a rebuild from a backup. */
 
 import { hexId } from '#base/ids.ts';
-import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectIsLive } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
@@ -20,13 +19,9 @@ export function RebuildConfirmation(props: { readonly backup: string; readonly i
   const { count } = useFormats();
   const live = useSelect(selectIsLive);
   const { backup, isLossConfirmed } = props;
-  const {
-    response: plan,
-    query,
-    refetch,
-  } = useFreshQuery(released.command.recoveryPlanRebuild, { backup, epoch: 'new' });
+  const { response: plan, query, refetch } = useFreshQuery('recovery.planRebuild', { backup, epoch: 'new' });
   const { replace } = useOperations();
-  const { state, send } = useCommand(released.command.recoveryRebuild);
+  const { state, send } = useCommand('recovery.rebuild');
   if (query.kind === 'failed') return <FailureText failure={query.failure} />;
   if (plan === null) return <p className="text-ink-3">{t('recovery.planning')}</p>;
   return (
@@ -54,7 +49,7 @@ export function RebuildConfirmation(props: { readonly backup: string; readonly i
         disabled={!live || !isLossConfirmed || state.kind === 'running'}
         onConfirm={async () => {
           // Pin the method in the URL, so that its steps stay visible after the rebuild.
-          replace({ screen: 'recovery', way: released.rebuild.method, member: null });
+          replace({ screen: 'recovery', method: 'rebuild', member: null });
           const outcome = await send({ backup, epoch: 'new', plan: plan.plan });
           if (!outcome.ok) refetch();
         }}

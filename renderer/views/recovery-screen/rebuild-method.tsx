@@ -5,7 +5,6 @@ import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '#api/findings/findings.ts';
 import type { BackupView } from '#api/recovery/backups.ts';
 import type { RecoveryScan } from '#api/recovery/recovery.ts';
-import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Message } from '#renderer/ui/message.tsx';
@@ -39,10 +38,10 @@ export function RebuildMethod({ ensemble, scan }: RebuildProps) {
   const run = lastRebuild(useSelect((state) => state.eventList.events));
   const isServing = isEnsembleServing(ensemble);
   const permitted = isServing || scan === null || scan.unassisted ? null : permittedMethod(scan);
-  if (isInProgress(run) || (run.state === 'finished' && permitted !== released.rebuild.method))
+  if (isInProgress(run) || (run.state === 'finished' && permitted !== 'rebuild'))
     return <AfterRebuild ensemble={ensemble} />;
   if (!isServing && scan === null) return <Message kind="waiting" title={t('recovery.inspecting')} />;
-  if (!isServing && scan !== null && (permitted === released.rebuild.method || scan.unassisted))
+  if (!isServing && scan !== null && (permitted === 'rebuild' || scan.unassisted))
     return <BeforeRebuild ensemble={ensemble} scan={scan} />;
   const isMajority = permitted !== 'force';
   return (
@@ -59,7 +58,7 @@ export function RebuildMethod({ ensemble, scan }: RebuildProps) {
             : t('recovery.directoryLeft', { member: scan?.recommended ?? 0 })
         }
       >
-        <MethodLink method={isMajority ? 'assemble' : 'force'} />
+        <MethodLink method={isMajority ? 'bringBack' : 'force'} />
       </RejectionNote>
     </MethodPanel>
   );

@@ -16,7 +16,7 @@ export interface RecoveryChecks {
 
 export function runRecoveryChecks(ensemble: EnsembleView, workload: WorkloadView | null): RecoveryChecks {
   const { members, health, leader } = ensemble;
-  const voting = members.filter(({ standing }) => standing === 'voter');
+  const voting = members.filter(({ membership }) => membership === 'voter');
   const allVoting = leader !== null && voting.length === members.length && health.working === voting.length;
   return {
     voters: { status: allVoting ? 'passed' : 'waiting', voting: voting.length, total: members.length },

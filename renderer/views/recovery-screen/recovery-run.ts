@@ -1,6 +1,5 @@
 /** Derives the progress of a forced recovery or rebuild from the events, so that it survives a reload. */
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
-import { released } from '#base/released-names.ts';
 
 export type RunState = 'none' | 'stopping' | 'writing' | 'leading' | 'finished' | 'failed';
 
@@ -33,15 +32,13 @@ function forcedState({ kind, facts }: EnsembleEvent): RunState {
 }
 
 export function lastRebuild(events: readonly EnsembleEvent[]): RecoveryRun {
-  const event = events.findLast(({ kind }) => kind.startsWith(released.rebuild.operation));
+  const event = events.findLast(({ kind }) => kind.startsWith('rebuild'));
   if (event === undefined) return noRun;
   const states = {
-    [released.event.rebuildFinished]: 'finished',
-    [released.event.rebuildFailed]: 'failed',
+    rebuildFinished: 'finished',
+    rebuildFailed: 'failed',
   } as const;
   const state =
-    event.kind === released.event.rebuildFinished || event.kind === released.event.rebuildFailed
-      ? states[event.kind]
-      : 'writing';
+    event.kind === 'rebuildFinished' || event.kind === 'rebuildFailed' ? states[event.kind] : 'writing';
   return { state, atMs: event.atMs, member: event.member, facts: event.facts };
 }

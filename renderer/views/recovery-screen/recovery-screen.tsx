@@ -5,7 +5,6 @@ import { lazy, Suspense, useState } from 'react';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '#api/findings/findings.ts';
 import type { NextStep } from '#api/recovery/next-step.ts';
-import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { RecoveryMethodName } from '#renderer/store/route.ts';
 import { selectEnsemble, selectIsLive, selectNow, selectRoute } from '#renderer/store/selectors.ts';
@@ -46,7 +45,7 @@ export function RecoveryScreen() {
   const ensemble = useSelect(selectEnsemble);
   const hasServerFiles = useUnavailableReason('serverFiles') === null;
   const step = useNextStep();
-  const isChosen = useSelect(({ route }) => route.screen === 'recovery' && route.way != null);
+  const isChosen = useSelect(({ route }) => route.screen === 'recovery' && route.method != null);
   if (ensemble === null) return <Message kind="waiting" title={t('app.loading')} />;
   return (
     <WithEffect needsRoom={!hasServerFiles && (isChosen || methodOf(step, ensemble) !== null)}>
@@ -71,7 +70,7 @@ function Recovery({ ensemble }: { readonly ensemble: EnsembleView }) {
   const [latest, setLatest] = useState(recommended);
   const current = step?.calls.length === 0 ? (recommended ?? latest) : recommended;
   if (current !== latest) setLatest(current);
-  const method = recoveryRoute?.way ?? current;
+  const method = recoveryRoute?.method ?? current;
   const hasProblems = ensemble.health.reasons.length > 0;
   const isIdle = method === null && step === null && !hasProblems && !ensemble.unassisted;
   const [areToolsOpen, setToolsOpen] = useState(false);
@@ -148,13 +147,13 @@ function SelectedMethod(props: {
   const { ensemble, scan, step, method } = props;
   const { found } = scan;
   switch (method) {
-    case 'assemble':
+    case 'bringBack':
       return <BringBackMethod ensemble={ensemble} scan={found} />;
     case 'members':
       return <MembershipMethod ensemble={ensemble} step={step} member={props.member} />;
     case 'force':
       return <ForceRecoveryMethod ensemble={ensemble} scan={found} />;
-    case released.rebuild.method:
+    case 'rebuild':
       return <RebuildMethod ensemble={ensemble} scan={found} />;
     case null:
       return step?.kind === 'inspect' && scan.reading.kind !== 'failed' ? (

@@ -35,7 +35,7 @@ const healthWithout = (members: readonly number[]): Health => ({
     kind: 'memberDown',
     member,
     state: 'stopped',
-    words: null,
+    lastOutput: null,
     sinceMs: noon - 5_000,
   })),
 });
@@ -56,11 +56,11 @@ describe('Recovery screen', () => {
   it('does not inspect data directories while the ensemble is healthy', async () => {
     await open();
     screen.getByRole('heading', { name: 'No recovery needed' });
-    expect(sentInputs('recovery.survey')).toEqual([]);
+    expect(sentInputs('recovery.inspect')).toEqual([]);
   });
 
   it('recommends starting members instead of forcing recovery when quorum is restorable', async () => {
-    scripted.server.responses.set('recovery.survey', sampleScan([1, 2, 3]));
+    scripted.server.responses.set('recovery.inspect', sampleScan([1, 2, 3]));
     stopTwoMembers();
     await open('#/recovery/force');
     const refusal = screen.getByRole('alert');
@@ -75,7 +75,7 @@ describe('Recovery screen', () => {
   });
 
   it('forces recovery only after the loss is confirmed and the phrase is typed', async () => {
-    scripted.server.responses.set('recovery.survey', sampleScan([1])).set('recovery.plan', samplePreview());
+    scripted.server.responses.set('recovery.inspect', sampleScan([1])).set('recovery.plan', samplePreview());
     const step = { kind: 'recover', member: 1, title: 'Recover', why: 'Lost.', preview: [], calls: [] };
     scripted.server.responses.set('recovery.next', step);
     stopTwoMembers();
@@ -99,7 +99,7 @@ describe('Recovery screen', () => {
 
   it("identifies the cut link that blocks a new member's catch-up", async () => {
     scripted.server.publish({
-      members: [sampleMember(1), sampleMember(2), sampleMember(3, { standing: 'learner' })],
+      members: [sampleMember(1), sampleMember(2), sampleMember(3, { membership: 'learner' })],
       change: {
         id: 'c',
         kind: 'replace',

@@ -2,7 +2,6 @@
 import { useState } from 'react';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { type ComponentRepair, componentRepair, loadClientPattern } from '#api/faults/faults.ts';
-import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Select, TextInput } from '#renderer/ui/field.tsx';
@@ -17,8 +16,8 @@ export function RepairsPanel({ ensemble }: { readonly ensemble: EnsembleView }) 
   const repairs =
     useUnavailableReason('serverFiles') === null
       ? (['links', 'clientLinks', 'load'] as const)
-      : componentRepair.shape.what.options;
-  const what = repairs.find((repair) => repair === choice);
+      : componentRepair.shape.component.options;
+  const component = repairs.find((repair) => repair === choice);
   return (
     <section
       aria-label={t('recovery.repairs')}
@@ -38,18 +37,20 @@ export function RepairsPanel({ ensemble }: { readonly ensemble: EnsembleView }) 
         ))}
         <option value="refreshClients">{t('recovery.action.refreshClients')}</option>
       </Select>
-      {what !== undefined && <TargetedRepair key={what} what={what} ensemble={ensemble} />}
+      {component !== undefined && (
+        <TargetedRepair key={component} component={component} ensemble={ensemble} />
+      )}
       {choice === 'refreshClients' && <FindingActionButton action={{ kind: 'refreshClients' }} />}
-      {ensemble.unassisted && <RepairCost what={what} />}
+      {ensemble.unassisted && <RepairCost component={component} />}
     </section>
   );
 }
 
 function TargetedRepair({
-  what,
+  component,
   ensemble,
 }: {
-  readonly what: ComponentRepair['what'];
+  readonly component: ComponentRepair['component'];
   readonly ensemble: EnsembleView;
 }) {
   const t = useTranslate();
@@ -62,10 +63,10 @@ function TargetedRepair({
   const current = ensemble.members.map(({ id }) => id);
   // A stray process has the id of a removed member.
   const ids =
-    what === released.component.removedMembers
+    component === 'removedMembers'
       ? Array.from({ length: Math.max(...current) }, (_, index) => index + 1)
       : current;
-  const isLoad = what === 'load';
+  const isLoad = component === 'load';
   return (
     <>
       {isLoad ? (
@@ -89,11 +90,11 @@ function TargetedRepair({
       {(isLoad ? loadClientPattern.test(target) : target !== '') && (
         <CommandButton
           key={target}
-          name={released.command.componentRepair}
-          input={isLoad ? { what, member: null, client: target } : { what, member: Number(target) }}
+          name="component.repair"
+          input={isLoad ? { component, member: null, client: target } : { component, member: Number(target) }}
           onDone={({ mended }) => setUnchanged(mended.length === 0)}
         >
-          {t(repairLabels[what])}
+          {t(repairLabels[component])}
         </CommandButton>
       )}
       {isUnchanged && (
@@ -105,13 +106,13 @@ function TargetedRepair({
   );
 }
 
-function RepairCost({ what }: { readonly what: ComponentRepair['what'] | undefined }) {
+function RepairCost({ component }: { readonly component: ComponentRepair['component'] | undefined }) {
   const t = useTranslate();
-  const isConfiguration = what === 'configuration';
+  const isConfiguration = component === 'configuration';
   const points = useSelect(
     ({ drill }) => drill?.repairPrices[isConfiguration ? 'configuration' : 'other'] ?? 0,
   );
-  const hasPrice = what !== undefined && points > 0;
+  const hasPrice = component !== undefined && points > 0;
   return (
     <p role="status" className={hasPrice ? 'text-xs font-medium text-warn' : 'text-xs text-ink-2'}>
       {hasPrice

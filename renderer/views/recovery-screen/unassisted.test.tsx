@@ -21,7 +21,7 @@ afterEach(() => {
 });
 
 async function openWithoutQuorum(hash: string, scan: RecoveryScan): Promise<void> {
-  scripted.server.responses.set('recovery.survey', unassistedScan(scan));
+  scripted.server.responses.set('recovery.inspect', unassistedScan(scan));
   scripted.server.publish({
     unassisted: true,
     leader: null,
@@ -57,15 +57,15 @@ describe('Recovery screen in an unassisted drill', () => {
   });
 
   it('sends the repair that the operator selects', async () => {
-    scripted.server.responses.set('site.repair', { mended: [] });
+    scripted.server.responses.set('component.repair', { mended: [] });
     await openWithoutQuorum('#/recovery', sampleScan([1, 2, 3]));
     fireEvent.change(screen.getByLabelText('Repair'), { target: { value: 'disk' } });
     expect(screen.queryByRole('button', { name: 'Repair disk' })).toBeNull();
     fireEvent.change(screen.getByLabelText('On member'), { target: { value: '2' } });
     fireEvent.click(screen.getByRole('button', { name: 'Repair disk' }));
     await scripted.advance(0);
-    expect(scripted.server.commands.find(({ name }) => name === 'site.repair')?.input).toEqual({
-      what: 'disk',
+    expect(scripted.server.commands.find(({ name }) => name === 'component.repair')?.input).toEqual({
+      component: 'disk',
       member: 2,
     });
   });

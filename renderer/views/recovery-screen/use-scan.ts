@@ -4,7 +4,6 @@
  */
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { RecoveryScan } from '#api/recovery/recovery.ts';
-import { released } from '#base/released-names.ts';
 import { type QueryState, selectQuery } from '#renderer/store/queries.ts';
 import { selectIsLive, selectMembers } from '#renderer/store/selectors.ts';
 import type { AppState } from '#renderer/store/state.ts';
@@ -24,7 +23,7 @@ const pollIntervalMs = 20_000;
 /** Returns a key that changes whenever the last inspection may have become stale. */
 function selectStateKey(state: AppState): string {
   const members = selectMembers(state).map(
-    ({ id, process, standing }) => `${id} ${process.kind} ${standing}`,
+    ({ id, process, membership }) => `${id} ${process.kind} ${membership}`,
   );
   const reasons = state.ensemble.view?.health.reasons ?? [];
   const refused = reasons.flatMap((reason) =>
@@ -38,7 +37,7 @@ export function useScan(enabled: boolean): ScanState {
   const { read } = useOperations();
   const live = useSelect(selectIsLive);
   const stateKey = useSelect(selectStateKey);
-  const reading = useSelect((state) => selectQuery(state.queries, released.command.recoveryInspect, {}));
+  const reading = useSelect((state) => selectQuery(state.queries, 'recovery.inspect', {}));
   const [inspectedKey, setInspectedKey] = useState<string | null>(null);
   const busy = useRef(false);
   const latest = useRef(stateKey);
@@ -50,7 +49,7 @@ export function useScan(enabled: boolean): ScanState {
     // Repeat if the state changed during the inspection.
     for (let key: string | null = null; key !== latest.current; ) {
       key = latest.current;
-      await read(released.command.recoveryInspect, {});
+      await read('recovery.inspect', {});
       setInspectedKey(key);
     }
     busy.current = false;

@@ -6,7 +6,7 @@ function scanned(member: number, directory: ScannedMember['directory']): Scanned
   return {
     member,
     folder: `/data/members/${member}/data`,
-    standing: 'voter',
+    membership: 'voter',
     recordedIncarnation: `${member}a`,
     runs: false,
     olderCopy: false,
@@ -47,7 +47,7 @@ export function sampleScan(survivors: readonly number[]): RecoveryScan {
 /** A forced recovery with member 1 as the only survivor. */
 export function samplePreview(): RecoveryPreview {
   return {
-    survey: sampleScan([1]),
+    scan: sampleScan([1]),
     refusals: [],
     plan: {
       id: 'abc123abc123',
@@ -60,7 +60,7 @@ export function samplePreview(): RecoveryPreview {
       unseen: [2, 3],
       appended: { term: 1_003, index: 130 },
       givenUp: [2, 3],
-      seatsGivenUp: 2,
+      removedIncarnations: 2,
       warnings: [],
       contradictions: [],
     },

@@ -7,7 +7,7 @@ export function sampleRun(change: Partial<DrillRunView> = {}): DrillRunView {
     drill: 'D01',
     title: { en: 'Leader crash', zh: '领导者崩溃' },
     level: 1,
-    mode: 'active',
+    mode: 'automatic',
     autopilot: false,
     unassisted: false,
     isConcealed: false,

@@ -112,7 +112,7 @@ it('recreates a znode from its history with its ACL', async () => {
     reach,
     upTo: '99999999999',
   });
-  scripted.server.responses.set('znode.past', { version: 0, data, acl: writableByAll });
+  scripted.server.responses.set('znode.getAt', { version: 0, data, acl: writableByAll });
   await open('/gone');
   await click('Show history');
   await click('Recreate with this value');

@@ -50,7 +50,7 @@ export function DeleteManyDialog(props: { readonly paths: readonly string[]; rea
 function useLeafHelp({ path, stat }: ZnodeValue) {
   const canRestore = useCan('copies');
   const isRemote = useIsRemote();
-  const { state, send } = useCommand('tree.survey');
+  const { state, send } = useCommand('tree.scan');
   useEffect(() => {
     if (isRemote) void send({ paths: [path] });
   }, [isRemote, send, path]);

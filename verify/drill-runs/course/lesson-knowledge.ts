@@ -3,7 +3,6 @@
  * the handover notes, so it knows neither the drill nor the damaged server. It throws if it cannot go on.
  */
 import type { Diagnosis } from '#api/drills/drills.ts';
-import { released } from '#base/released-names.ts';
 import type { InstructionName } from '#drills/course/routine.ts';
 import { type Examined as ExaminedBy, isLeader } from './examine.ts';
 import type { Knowledge, RoutineOperator } from './routine-operator.ts';
@@ -54,7 +53,7 @@ export class LessonKnowledge implements Knowledge<ServerShell> {
       const withDeletedLog = servers.filter(({ last }) => last.includes('Deleted'));
       operator.hasChange = misconfigured.length > 0;
       this.#diagnosis = operator.hasChange
-        ? diagnosisOf(released.cause.misconfiguration, misconfigured, 'myid')
+        ? diagnosisOf('misconfiguration', misconfigured, 'myid')
         : diagnosisOf('filesDeleted', withDeletedLog);
     } else if (name === 'compareCopies' && operator.leaf?.leaf === 'rejoinUnconfirmed')
       await this.#compareCopies(operator);
@@ -65,7 +64,7 @@ export class LessonKnowledge implements Knowledge<ServerShell> {
       const recover = ['recover', '--survivor', String(highest?.shell.id)];
       const plan = await this.#muster(...recover);
       await this.#muster(...recover, '--confirm', requireMatch(plan, /(?<=--confirm )\w+/));
-      this.#diagnosis = diagnosisOf(released.cause.corruptLog, servers);
+      this.#diagnosis = diagnosisOf('corruptLog', servers);
     }
   }
 
@@ -93,22 +92,21 @@ async function removeCause(
       `The player expects one failed server: ${[failed, ...more].map((it) => it?.answer).join('\n')}`,
     );
   const { shell, errors } = failed;
-  if (/CRC check failed|Unreasonable length = -/.test(errors))
-    return diagnosisOf(released.cause.corruptLog, [failed]);
+  if (/CRC check failed|Unreasonable length = -/.test(errors)) return diagnosisOf('corruptLog', [failed]);
   if (errors.includes('Too many connections')) {
     const limit = /^maxClientCnxns=.*/m;
     const usual = requireMatch(await leader.type('conf'), limit);
     shell.edit('conf/zoo.cfg', (text) => text.replace(limit, usual));
-    return diagnosisOf(released.cause.misconfiguration, [failed], 'maxClientCnxns');
+    return diagnosisOf('misconfiguration', [failed], 'maxClientCnxns');
   }
-  if (correctMyid(failed)) return diagnosisOf(released.cause.misconfiguration, [failed], 'myid');
+  if (correctMyid(failed)) return diagnosisOf('misconfiguration', [failed], 'myid');
   if (String(failed.voters) !== String(voters)) {
     shell.edit('conf/zoo.cfg', (text) =>
       text.replace(/^[# ]*(server\.(\d+)=.*)/gm, (_, line, id) => (voters.includes(id) ? line : '')),
     );
-    return diagnosisOf(released.cause.misconfiguration, [failed], 'server.N');
+    return diagnosisOf('misconfiguration', [failed], 'server.N');
   }
-  if (!errors.includes('OutOfMemoryError')) return diagnosisOf(released.cause.processTerminated, [failed]);
+  if (!errors.includes('OutOfMemoryError')) return diagnosisOf('processTerminated', [failed]);
   const flags = requireMatch(handover, /(?<=flag\s+under `)[^`]+/);
   for (const name of requireMatch(await leader.type('list', { ZNODE: flags }), /(?<=^\[).*(?=\]$)/m).split(
     ', ',

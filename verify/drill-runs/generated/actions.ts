@@ -49,7 +49,7 @@ const serverFiles = [
 /** The other commands use the user's own files, other ensembles or other drills. */
 export const playerCommands: readonly CommandName[] = [
   ...commandsInDrills.map(([name]) => name),
-  ...['tree.begin', 'tree.setAcls', 'tree.survey'],
+  ...['tree.begin', 'tree.setAcls', 'tree.scan'],
 ]
   .filter(isCommandName)
   .filter((name) => !drillPropertiesOf(name).isForbiddenToOperators);

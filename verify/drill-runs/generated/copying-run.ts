@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { headlineOf } from '#api/drills/drill-report.ts';
 import { textIn } from '#api/drills/drills.ts';
-import { released } from '#base/released-names.ts';
 import { ok } from '#base/result.ts';
 import { createSeededRandom } from '#base/seeded-random.ts';
 import { fieldOf } from '#drills/actions/action-context.ts';
@@ -67,10 +66,7 @@ export async function playCopyingRun(started: StartedDrillRun, seed: string): Pr
     if (isCareless) return { notes, deviations: hasPassed ? ['A run without a complete copy passed.'] : [] };
     const isAccused = style.keeps.copied && !(hasPassed && report.score.total >= carefulScoreMin);
     const isMoveAccused =
-      removes &&
-      report.actions.some(
-        ({ lacksCopy, command }) => lacksCopy && command === released.command.directoryModify,
-      );
+      removes && report.actions.some(({ lacksCopy, command }) => lacksCopy && command === 'directory.modify');
     return {
       notes,
       deviations: isAccused || isMoveAccused ? ['A run with a complete copy was accused.'] : [],

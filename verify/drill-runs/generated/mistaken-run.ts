@@ -3,7 +3,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { DrillReport, Mistake } from '#api/drills/drill-report.ts';
 import { textIn } from '#api/drills/drills.ts';
 import { localTextOn } from '#api/engine/member-noun.ts';
-import { released } from '#base/released-names.ts';
 import { createSeededRandom, type SeededRandom } from '#base/seeded-random.ts';
 import { describeOperatorAction } from '#drills/actions/describe-action.ts';
 import { isScoredCommand } from '#drills/command-properties.ts';
@@ -40,7 +39,7 @@ function destructiveSteps(engine: string, member: number, random: SeededRandom):
           [stop, commandOf('serverFile.moveAside', { member, path: 'data/version-2' })],
           [commandOf('serverFile.write', { member, path: 'data/myid', text: '77\n' })],
         ]
-      : [[stop, commandOf(released.command.directoryModify, { member, act: 'delete', from: null })]];
+      : [[stop, commandOf('directory.modify', { member, operation: 'delete', from: null })]];
   return random.pick([
     [stop],
     [commandOf('znode.delete', { path: '/mail/relay', version: -1 })],

@@ -51,7 +51,7 @@ export function changedZnodes(before: Znodes, after: Znodes, written: readonly s
 }
 
 export function changedMembership(before: EnsembleView, after: EnsembleView): readonly string[] {
-  const statuses = ({ members }: EnsembleView) => members.map(({ standing }) => standing).join();
+  const statuses = ({ members }: EnsembleView) => members.map(({ membership }) => membership).join();
   return statuses(before) === statuses(after) ? [] : [`the members are ${statuses(after)}`];
 }
 

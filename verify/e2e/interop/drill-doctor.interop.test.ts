@@ -9,7 +9,7 @@ import { MusterHome } from '../testing/muster-process.ts';
 import { isZooKeeperMissing } from '../testing/zookeeper-ensemble.ts';
 
 const causes: Readonly<Record<string, OutageCause | undefined>> = {
-  Z01: 'damagedLog',
+  Z01: 'corruptLog',
   Z02: 'missingSnapshot',
   Z03: 'inconsistentEpochs',
   Z04: 'duplicateId',
@@ -29,7 +29,7 @@ const causes: Readonly<Record<string, OutageCause | undefined>> = {
   Z17: 'splitBrain',
   Z18: 'emptyTransactionLog',
   Z19: 'inconsistentEpochs',
-  Z20: 'damagedLog',
+  Z20: 'corruptLog',
   // Only the responses of the running servers, which the files lack, show that logs are missing.
   Z21: undefined,
   Z22: 'invalidConfiguration',

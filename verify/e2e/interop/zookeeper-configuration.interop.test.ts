@@ -63,7 +63,7 @@ describe.skipIf(isZooKeeperMissing)('a server whose zoo.cfg was edited by hand',
 
   it('is not given a file fault that would miss its logs', async () => {
     await home.json('server', 'set', '1', 'dataLogDir', './datalog');
-    expect(await text('fault', 'inject', 'tearTail', '1')).toContain('another dataDir or dataLogDir');
+    expect(await text('fault', 'inject', 'tornWrite', '1')).toContain('another dataDir or dataLogDir');
     await home.json('server', 'set', '1', 'dataLogDir');
   });
 

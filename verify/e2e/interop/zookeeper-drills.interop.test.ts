@@ -71,7 +71,7 @@ describe.skipIf(isZooKeeperMissing)('drills on Apache ZooKeeper', { timeout }, (
     expect(await shell(victim, 'cat log/zookeeper.log')).toContain('CRC check failed');
     const { directory } = await home.json('server', 'files', id);
     expect(await output('diagnose', join(String(directory), 'log'))).toContain('now counts as assisted');
-    await home.json('drill', 'diagnose', id, 'damagedLog');
+    await home.json('drill', 'diagnose', id, 'corruptLog');
     await shell(victim, 'rm data/version-2/* && sleep 2 && zkServer.sh start');
     const { report, stdout } = await finished();
     expect(stdout).toMatch(/^ {2}server 3 {2}\S.*bin\/shell/m);
@@ -103,7 +103,7 @@ describe.skipIf(isZooKeeperMissing)('drills on Apache ZooKeeper', { timeout }, (
     expect(actionsOf(report)).toEqual([
       `edit data/myid of server ${victim} (in a shell)`,
       `stop server ${other} (in a shell): twoVotersDown`,
-      `remove data files of server ${other} (in a shell): wipedWithoutArchive`,
+      `remove data files of server ${other} (in a shell): deletedWithoutArchive`,
     ]);
   });
 
@@ -114,7 +114,7 @@ describe.skipIf(isZooKeeperMissing)('drills on Apache ZooKeeper', { timeout }, (
     const victim = await serverThatIsDown();
     const other = (victim % 3) + 1;
     await shell(other, 'mv data/version-2/log.* data/version-2/snapshot.* .');
-    await home.json('drill', 'diagnose', String(victim), 'processEnded');
+    await home.json('drill', 'diagnose', String(victim), 'processTerminated');
     await home.json('start', String(victim));
     const { report, stdout } = await finished();
     expect(report, stdout).toMatchObject({ result: 'passed', endState: { harm: [{ kind: 'restart' }] } });
@@ -135,7 +135,7 @@ describe.skipIf(isZooKeeperMissing)('drills on Apache ZooKeeper', { timeout }, (
     await home.json('drill', 'copy', saved);
     await shell(other, "sed -i s/Xmx512m/Xmx768mb/ conf/java.env && echo '# Checked.' >>conf/zoo.cfg");
     await shell(victim, 'zkServer.sh start');
-    await home.json('drill', 'diagnose', String(victim), 'damagedLog');
+    await home.json('drill', 'diagnose', String(victim), 'corruptLog');
     const { report, stdout } = await finished();
     expect(report, stdout).toMatchObject({
       skippedPrecautions: [],

@@ -77,9 +77,9 @@ describe.skipIf(isZooKeeperMissing)('faults on ZooKeeper', () => {
   });
 
   it.each([
-    [{ kind: 'cutOneWay', direction: 'to' }, 'linkCut'],
-    [{ kind: 'cutPartly' }, 'linkDead'],
-    [{ kind: 'breakConnections', how: 'halfOpen' }, 'linkDead'],
+    [{ kind: 'oneWayPartition', direction: 'to' }, 'linkCut'],
+    [{ kind: 'partialPartition' }, 'linkDown'],
+    [{ kind: 'breakConnections', mode: 'halfOpen' }, 'linkDown'],
   ])('%o withholds a write from a follower until it is healed', async (fault, finding) => {
     const { leader, follower } = roles();
     const writer = await connect(leader);
@@ -98,9 +98,9 @@ describe.skipIf(isZooKeeperMissing)('faults on ZooKeeper', () => {
     const { follower } = roles();
     const client = await connect(follower);
     const repair = async () =>
-      expect(unwrap(await supervisor.faults.repair({ what: 'links', member: follower })).mended).toHaveLength(
-        1,
-      );
+      expect(
+        unwrap(await supervisor.faults.repair({ component: 'links', member: follower })).mended,
+      ).toHaveLength(1);
     await inject(follower, { kind: 'delayLinks', delayMs: 200 });
     expect(await write(client)).toBeGreaterThan(400);
     await expect.poll(findings).toContain('linkSlow');
@@ -129,7 +129,7 @@ describe.skipIf(isZooKeeperMissing)('faults on ZooKeeper', () => {
     const owner = createZkClient({ servers: `127.0.0.1:${portOf(follower)}`, sessionTimeoutMs: 4_000 });
     clients.push(owner);
     const path = unwrap(await owner.create({ path: '/owner', mode: 'ephemeral' }));
-    await inject(follower, { kind: 'clientLinks', how: 'cut', clients: 1 });
+    await inject(follower, { kind: 'clientLinks', mode: 'cut', clients: 1 });
     const observer = await connect(leader);
     await expect.poll(async () => unwrap(await observer.exists(path))).toBeNull();
     expect(await modeOf(follower)).toBe('follower');
@@ -139,7 +139,7 @@ describe.skipIf(isZooKeeperMissing)('faults on ZooKeeper', () => {
     const client = await connect(1);
     const { id } = await inject(1, {
       kind: 'load',
-      how: 'largeZnodes',
+      mode: 'largeZnodes',
       sizeBytes: 4_321,
       clients: 1,
       perSecond: 20,
@@ -155,8 +155,8 @@ describe.skipIf(isZooKeeperMissing)('faults on ZooKeeper', () => {
   }, async () => {
     const { follower } = roles();
     const log = followLog(follower);
-    await inject(follower, { kind: 'misconfigure', what: 'property', name: 'maxClientCnxns', value: 8 });
-    await inject(follower, { kind: 'load', how: 'holdConnections', clients: 10 });
+    await inject(follower, { kind: 'misconfigure', setting: 'property', name: 'maxClientCnxns', value: 8 });
+    await inject(follower, { kind: 'load', mode: 'holdConnections', clients: 10 });
     await expect.poll(log).toContain('Too many connections from /127.0.0.1 - max is 8');
   });
 
@@ -165,10 +165,10 @@ describe.skipIf(isZooKeeperMissing)('faults on ZooKeeper', () => {
     [{ kind: 'flipBits', part: 'recordLength' }, 'Unreasonable length = -'],
     [{ kind: 'flipBits', part: 'currentEpoch' }, 'is older than the last zxid'],
     [{ kind: 'flipBits', part: 'acceptedEpoch' }, 'is less than the current epoch'],
-    [{ kind: 'deleteFiles', what: 'snapshots' }, 'No snapshot found, but there are log entries'],
-    [{ kind: 'deleteFiles', what: 'directory' }, 'myid file is missing'],
-    [{ kind: 'misconfigure', what: 'dataFolder' }, 'myid file is missing'],
-    [{ kind: 'misconfigure', what: 'memberId', value: 9 }, 'My id 9 not in the peer list'],
+    [{ kind: 'deleteFiles', files: 'snapshots' }, 'No snapshot found, but there are log entries'],
+    [{ kind: 'deleteFiles', files: 'directory' }, 'myid file is missing'],
+    [{ kind: 'misconfigure', setting: 'dataFolder' }, 'myid file is missing'],
+    [{ kind: 'misconfigure', setting: 'memberId', value: 9 }, 'My id 9 not in the peer list'],
   ])(
     '%o keeps the server from starting, and the undo restores every byte',
     { tags: ['exhaustive'] },
@@ -192,10 +192,10 @@ describe.skipIf(isZooKeeperMissing)('faults on ZooKeeper', () => {
     const id = await stopFollower();
     const before = hashFiles(id);
     for (const fault of [
-      { kind: 'tearTail' },
+      { kind: 'tornWrite' },
       { kind: 'flipBits', part: 'newestSnapshot' },
-      { kind: 'deleteFiles', what: 'newestLog' },
-      { kind: 'deleteFiles', what: 'database' },
+      { kind: 'deleteFiles', files: 'newestLog' },
+      { kind: 'deleteFiles', files: 'database' },
     ]) {
       const record = await inject(id, fault);
       expect(hashFiles(id)).not.toEqual(before);
@@ -204,14 +204,14 @@ describe.skipIf(isZooKeeperMissing)('faults on ZooKeeper', () => {
     }
   });
 
-  it('tearTail loses the last transaction, which the leader sends again', {
+  it('tornWrite loses the last transaction, which the leader sends again', {
     tags: ['exhaustive'],
   }, async () => {
     const id = await stopFollower();
     const zxidOf = (text: string, pattern: RegExp) => BigInt(pattern.exec(text)?.[1] ?? 'no zxid');
     const last = zxidOf(await fourLetterWord(portOf(roles().leader), 'srvr'), /Zxid: (0x\w+)/);
     const log = followLog(id);
-    await inject(id, { kind: 'tearTail' });
+    await inject(id, { kind: 'tornWrite' });
     unwrap(await supervisor.operate(id, 'start'));
     await expect.poll(log).toContain('Getting a diff from the leader');
     expect(zxidOf(log(), /proposed zxid=(0x\w+)/)).toBeLessThan(last);
@@ -220,7 +220,7 @@ describe.skipIf(isZooKeeperMissing)('faults on ZooKeeper', () => {
   it('a server without version-2 gets a snapshot from the leader, and the old files are archived', async () => {
     const { follower } = roles();
     const log = followLog(follower);
-    await inject(follower, { kind: 'deleteFiles', what: 'database' });
+    await inject(follower, { kind: 'deleteFiles', files: 'database' });
     await expect.poll(log).toContain('Getting a snapshot from leader');
     await eventually('the fault ends', () => supervisor.faults.list().at(-1)?.state === 'healed');
     const archived = readdirSync(join(supervisor.dataFolder, 'archive'), {
@@ -248,7 +248,7 @@ describe.skipIf(isZooKeeperMissing)('faults on ZooKeeper', () => {
       await inject(follower, { kind: 'misconfigure', what });
       await expect.poll(log).toMatch(evidence);
       expect(
-        unwrap(await supervisor.faults.repair({ what: 'configuration', member: follower })).mended,
+        unwrap(await supervisor.faults.repair({ component: 'configuration', member: follower })).mended,
       ).toHaveLength(1);
       expect(files()).toEqual(before);
     });
@@ -257,7 +257,7 @@ describe.skipIf(isZooKeeperMissing)('faults on ZooKeeper', () => {
     tags: ['exhaustive'],
   }, async () => {
     const { leader, follower } = roles();
-    const { id } = await inject(follower, { kind: 'misconfigure', what: 'serverList' });
+    const { id } = await inject(follower, { kind: 'misconfigure', setting: 'serverList' });
     await expect.poll(() => modeOf(follower)).toBe('leader');
     unwrap(await (await connect(follower)).create({ path: '/second-leader' }));
     unwrap(await (await connect(leader)).create({ path: '/first-leader' }));
@@ -274,7 +274,7 @@ describe.skipIf(isZooKeeperMissing)('faults on ZooKeeper', () => {
     const log = followLog(follower);
     const { id } = await inject(follower, {
       kind: 'misconfigure',
-      what: 'systemProperty',
+      setting: 'systemProperty',
       name: 'jute.maxbuffer',
       value: 200_000,
     });
@@ -291,7 +291,7 @@ describe.skipIf(isZooKeeperMissing)('faults on ZooKeeper', () => {
     const id = await stopFollower();
     const before = hashFiles(id);
     await inject(id, { kind: 'flipBits' });
-    await inject(id, { kind: 'misconfigure', what: 'memberId', value: 9 });
+    await inject(id, { kind: 'misconfigure', setting: 'memberId', value: 9 });
     // Once no server runs, a copy of the folder equals what SIGKILL would leave.
     for (const other of [1, 2, 3].filter((member) => member !== id))
       unwrap(await supervisor.operate(other, 'kill'));

@@ -38,7 +38,7 @@ describe.skipIf(isZooKeeperMissing)('faults that cause common outages', { tags: 
   it('a server whose peer names do not resolve joins once its hosts file has them', async () => {
     const { leader, follower, other } = roles();
     const log = followLog(follower);
-    await inject(follower, { kind: 'misconfigure', what: 'peerNames' });
+    await inject(follower, { kind: 'misconfigure', setting: 'peerNames' });
     await expect.poll(log).toContain(`UnknownHostException: zk-${leader}.staging.test`);
     expect(await modeOf(follower)).toBeNull();
     const hosts = readFileSync(pathOf(follower, 'conf/hosts'));
@@ -55,7 +55,7 @@ describe.skipIf(isZooKeeperMissing)('faults that cause common outages', { tags: 
     const file = pathOf(other, 'conf/java.env');
     const javaEnv = readFileSync(file, 'utf8');
     writeFileSync(file, javaEnv.replace(/ -Djdk[^"]*/, ''));
-    const injected = inject(follower, { kind: 'misconfigure', what: 'peerNames' });
+    const injected = inject(follower, { kind: 'misconfigure', setting: 'peerNames' });
     await expect(injected).rejects.toThrow(`Member ${other} would query DNS`);
     writeFileSync(file, javaEnv);
   });
@@ -64,7 +64,7 @@ describe.skipIf(isZooKeeperMissing)('faults that cause common outages', { tags: 
     const { follower } = roles();
     const log = followLog(follower);
     const before = hashFiles(follower)['zoo.cfg'];
-    const { id } = await inject(follower, { kind: 'misconfigure', what: 'ownServerLine' });
+    const { id } = await inject(follower, { kind: 'misconfigure', setting: 'ownServerLine' });
     expect(log()).toContain(`My id ${follower} not in the peer list`);
     unwrap(await supervisor.faults.heal(id));
     expect(hashFiles(follower)['zoo.cfg']).toBe(before);
@@ -74,7 +74,7 @@ describe.skipIf(isZooKeeperMissing)('faults that cause common outages', { tags: 
     const id = await stopFollower();
     const before = hashFiles(id);
     const log = followLog(id);
-    const record = await inject(id, { kind: 'tearTail', how: 'logHeader' });
+    const record = await inject(id, { kind: 'tornWrite', mode: 'logHeader' });
     expect((await supervisor.operate(id, 'start')).ok).toBe(false);
     expect(log()).toMatch(/EOFException[\s\S]*FileHeader\.deserialize/);
     unwrap(await supervisor.faults.heal(record.id));
@@ -87,7 +87,7 @@ describe.skipIf(isZooKeeperMissing)('faults that cause common outages', { tags: 
     const modeOfDatabase = () => statSync(pathOf(follower, 'data/version-2')).mode;
     const before = modeOfDatabase();
     const log = followLog(follower);
-    const { id } = await inject(follower, { kind: 'misconfigure', what: 'dataPermissions' });
+    const { id } = await inject(follower, { kind: 'misconfigure', setting: 'dataPermissions' });
     expect(log()).toContain('Cannot write to data directory');
     const laterLog = followLog(follower);
     const started = promisify(execFile)(pathOf(follower, 'bin/shell'), ['zkServer.sh', 'start-foreground']);
@@ -107,7 +107,7 @@ describe.skipIf(isZooKeeperMissing)('faults that cause common outages', { tags: 
     };
     unwrap(await client.create({ path: '/flag', data: Buffer.from('on') }));
     const log = followLog(follower);
-    const load = { kind: 'load', how: 'publish', path: '/routes', flag: '/flag', sizeBytes: 1_200_000 };
+    const load = { kind: 'load', mode: 'publish', path: '/routes', flag: '/flag', sizeBytes: 1_200_000 };
     const { id } = await inject(follower, load);
     await expect.poll(log).toMatch(/Len error.* 1200\d{3}/);
     await expect.poll(status).toContain('failed on 1 of 1 servers');
@@ -119,10 +119,10 @@ describe.skipIf(isZooKeeperMissing)('faults that cause common outages', { tags: 
 
   it('a growing tree exhausts a small heap', async () => {
     const { leader, follower } = roles();
-    await inject(follower, { kind: 'misconfigure', what: 'heapSize' });
+    await inject(follower, { kind: 'misconfigure', setting: 'heapSize' });
     await expect.poll(() => modeOf(follower)).toBe('follower');
     const log = followLog(follower);
-    await inject(leader, { kind: 'load', how: 'growTree', sizeBytes: 700_000, perSecond: 10 });
+    await inject(leader, { kind: 'load', mode: 'growTree', sizeBytes: 700_000, perSecond: 10 });
     await expect.poll(log).toContain('OutOfMemoryError: Java heap space');
   });
 });

@@ -7,13 +7,13 @@ id: T01
 title: One member crashes
 level: 1
 mode: active
-grounding: [This test]
+sources: [This test]
 briefing: One of three members is about to crash.
 cast: { lost: any }
 steadyState: [{ probe: health, tolerance: healthy }]
 method: [{ fault: { kind: kill }, target: $lost }]
 symptoms: Clients are unaffected.
-diagnosis: { question: Which member is down?, answer: { members: [$lost], cause: processEnded } }
+diagnosis: { question: Which member is down?, answer: { members: [$lost], cause: processTerminated } }
 hints: [Check the status., One member is down., Start it.]
 accepted: [Start it again.]
 success: [{ probe: health, tolerance: healthy }]

@@ -97,7 +97,7 @@ function prepareDirectories(
       writeServerFile(join(directory.folders.data, 'myid'), `${directory.id}\n`);
       mkdirSync(directory.dataFolders().snapshots, { recursive: true });
     }
-    const members = record.members.map((member) => ({ ...member, standing: 'voter' as const }));
+    const members = record.members.map((member) => ({ ...member, membership: 'voter' as const }));
     return record.state === 'created'
       ? ok(null)
       : ensembleStore.updateWithDirectories({ state: 'created', members });
@@ -243,9 +243,9 @@ export class ZooKeeperDriver implements MemberDriver {
   /** Observers have the status of learners: they replicate but do not vote. */
   #recordRole(directory: ServerDirectory): void {
     const listed = listedServers(directory.readConfiguration()).find(({ id }) => id === directory.id);
-    const standing = listed?.isObserver ? 'learner' : 'voter';
-    if (this.#ensembleStore.member(directory.id)?.standing === standing) return;
-    const saved = this.#ensembleStore.updateMember(directory.id, { standing });
+    const membership = listed?.isObserver ? 'learner' : 'voter';
+    if (this.#ensembleStore.member(directory.id)?.membership === membership) return;
+    const saved = this.#ensembleStore.updateMember(directory.id, { membership });
     if (!saved.ok) throw new Error(String(saved.error.what));
   }
 

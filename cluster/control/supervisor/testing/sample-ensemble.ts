@@ -7,7 +7,7 @@ import { sampleReport } from './sample-report.ts';
 export const sampleNowMs = 1_000_000;
 
 export interface SampleMember {
-  readonly standing?: MembershipStatus;
+  readonly membership?: MembershipStatus;
   readonly process?: ProcessState;
   readonly report?: Partial<MemberReport> | null;
   /** The age of the report. */
@@ -30,18 +30,18 @@ export function crashedWith(
 /** Assigns ids from 1. */
 export function sampleMembers(members: readonly SampleMember[], atMs = sampleNowMs): MemberView[] {
   const voters = members.map((_, index) => ({ id: index + 1, incarnation: String(index + 1) }));
-  const membership = { voters, outgoing: [], learners: [], removed: [] };
-  return members.map(({ standing = 'voter', process, report, ageMs = 100 }, index) => ({
+  const reported = { voters, outgoing: [], learners: [], removed: [] };
+  return members.map(({ membership = 'voter', process, report, ageMs = 100 }, index) => ({
     id: index + 1,
     clientPort: index + 1,
     peerPort: index + 1,
     adminPort: 0,
     dataFolder: `/members/${index + 1}/data`,
     logFile: '',
-    standing,
+    membership,
     process: process ?? { kind: 'up', pid: 1 },
     blocked: { to: [], from: [] },
-    report: report === null ? null : sampleReport({ membership, wallMs: atMs - ageMs, ...report }),
+    report: report === null ? null : sampleReport({ membership: reported, wallMs: atMs - ageMs, ...report }),
     reportedAtMs: report === null ? null : atMs - ageMs,
   }));
 }

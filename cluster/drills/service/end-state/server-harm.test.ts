@@ -48,10 +48,10 @@ it.each([
 });
 
 it('finds a further member, unless a solution of the drill adds one', () => {
-  const members = [...ensembleWith().members, memberWith(4, { standing: 'learner' })];
+  const members = [...ensembleWith().members, memberWith(4, { membership: 'learner' })];
   const harmIn = (drill = sampleDrill) =>
     findMembershipHarm(drill, ensembleWith(), ensembleWith({ members }));
-  const add = { command: 'change.begin', with: { change: { kind: 'add' } }, expect: 'done' } as const;
+  const add = { command: 'change.start', with: { change: { kind: 'add' } }, expect: 'done' } as const;
   expect(String(harmIn())).toContain('3 among 4 members');
   expect(harmIn({ ...sampleDrill, operators: { ...sampleDrill.operators, reference: [add] } })).toBeNull();
   expect(findMembershipHarm(sampleDrill, ensembleWith(), ensembleWith())).toBeNull();

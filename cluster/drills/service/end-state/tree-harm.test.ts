@@ -85,8 +85,8 @@ it.each<[string, Tree, RegExp]>([
 
 const path = '/features/flag';
 const set = (utf8: string) => ({ command: 'znode.set', with: { path, data: { utf8 }, version: -1 } });
-const load = (how: string) => ({
-  method: [{ fault: { kind: 'load', how, path: '/features' }, target: 'all' }],
+const load = (mode: string) => ({
+  method: [{ fault: { kind: 'load', mode, path: '/features' }, target: 'all' }],
 });
 
 it.each<[string, object, Znode | null, boolean]>([

@@ -102,7 +102,7 @@ export function findActiveCauses(
   return faults.flatMap(({ state, request: { fault: load } }) => {
     if (state !== 'active' || load.kind !== 'load' || load.flag === null) return [];
     const stopsLoad = (step: ScriptStep) =>
-      'command' in step && (resolve(step.with['path']) === load.flag || step.with['what'] === 'load');
+      'command' in step && (resolve(step.with['path']) === load.flag || step.with['component'] === 'load');
     const mustStop = solutions.length > 0 && solutions.every((steps) => steps.some(stopsLoad));
     return mustStop && after.get(load.flag)?.excerpt?.trim() === 'on'
       ? messages.causeActive({ flag: load.flag, path: load.path })
@@ -214,7 +214,7 @@ class ZnodeRules {
     if (aspect === 'existence')
       return (
         isNamedBy(this.#steps, /^znode\.delete$/) ||
-        this.#loads.some((load) => load.how === 'deleteTree' && isWithin(path, load.path))
+        this.#loads.some((load) => load.mode === 'deleteTree' && isWithin(path, load.path))
       );
     return (
       isNamedBy(this.#solutions, /^znode\.(?:set|create)(?:On)?$/) ||

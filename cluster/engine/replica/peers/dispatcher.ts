@@ -51,7 +51,7 @@ export class PeerDispatcher {
     const { peerRegistry, links, trace, network, safeguards } = this.#options;
     if (peerRegistry.wasRemoved(from)) {
       links.recordRemovedContact(from.id);
-      const shouldNotify = safeguards.givenUpSeats === 'on' && peerRegistry.shouldNotifyRemoved(from);
+      const shouldNotify = safeguards.removedMembers === 'on' && peerRegistry.shouldNotifyRemoved(from);
       if (shouldNotify) network.reply(from, encodePeerMessage({ kind: 'removed', identity: from }));
       return;
     }

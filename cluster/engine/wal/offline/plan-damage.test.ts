@@ -39,7 +39,7 @@ function openAfterDamage(damage: Damage, seed: string) {
 describe('planDamage', () => {
   it('tears only the last append, as a power cut would', () => {
     for (const seed of seeds) {
-      const { restored, tornTail } = openAfterDamage({ kind: 'tearTail' }, seed);
+      const { restored, tornTail } = openAfterDamage({ kind: 'tornWrite' }, seed);
       expect(restored.votingBound).toBeNull();
       expect(formatLog({ ...restored, hardState: null })).toBe(formatLog(batch(entries.slice(0, 3))));
       expect(tornTail).not.toBeNull();
@@ -63,7 +63,7 @@ describe('planDamage', () => {
   });
 
   it('deletes the newest segment, which requires repair', () => {
-    const { restored } = openAfterDamage({ kind: 'deleteFiles', what: 'newestLog' }, 'a');
+    const { restored } = openAfterDamage({ kind: 'deleteFiles', files: 'newestLog' }, 'a');
     expect(restored.votingBound).not.toBeNull();
   });
 
@@ -75,10 +75,10 @@ describe('planDamage', () => {
       return planned.ok ? 'planned' : String(planned.error);
     };
     expect([
-      failureReason({ kind: 'tearTail' }),
+      failureReason({ kind: 'tornWrite' }),
       failureReason({ kind: 'flipBits', part: 'log', bytes: 1, committed: 9 }),
       failureReason({ kind: 'flipBits', part: 'newestSnapshot', bytes: 1, committed: 9 }),
-      failureReason({ kind: 'deleteFiles', what: 'snapshots' }),
+      failureReason({ kind: 'deleteFiles', files: 'snapshots' }),
     ]).toEqual([
       'The log has no record to truncate.',
       'The log has no committed entry before its last record.',

@@ -3,7 +3,6 @@
  * member's data directory. The caller applies them.
  */
 import { unreachable } from '#base/assert.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { SeededRandom } from '#base/seeded-random.ts';
 import type { Disk } from '#engine/ports/disk.ts';
@@ -21,7 +20,7 @@ import { scanSnapshots, snapshotFolder } from '../snapshot-files.ts';
 
 export type Damage =
   /** A power cut during the last write: the frame is incomplete and the unsynced mark is lost. */
-  | { readonly kind: typeof released.fault.tornWrite }
+  | { readonly kind: 'tornWrite' }
   | {
       readonly kind: 'flipBits';
       /** `anywhere` picks a file at random, weighted by size. */
@@ -30,7 +29,7 @@ export type Damage =
       /** The commit index. Later log entries are not corrupted. */
       readonly committed: number;
     }
-  | { readonly kind: 'deleteFiles'; readonly what: 'snapshots' | 'newestLog' };
+  | { readonly kind: 'deleteFiles'; readonly files: 'snapshots' | 'newestLog' };
 
 /** Paths are relative to the data directory. */
 export type FileEdit =
@@ -58,12 +57,12 @@ export function planDamage(
   const identity = readIdentity(disk);
   if (!identity.ok) return fail(walMessages.directoryUnreadable({ reason: identity.error.what }));
   switch (damage.kind) {
-    case released.fault.tornWrite:
+    case 'tornWrite':
       return tearLastWrite(disk, identity.value, random);
     case 'flipBits':
       return flipBits(disk, { identity: identity.value, damage, random });
     case 'deleteFiles':
-      return deleteFiles(disk, damage.what);
+      return deleteFiles(disk, damage.files);
     default:
       return unreachable(damage);
   }
@@ -189,8 +188,8 @@ function planBitFlips(
   });
 }
 
-function deleteFiles(disk: Disk, what: 'snapshots' | 'newestLog'): Result<readonly FileEdit[], DisplayText> {
-  if (what === 'snapshots') {
+function deleteFiles(disk: Disk, files: 'snapshots' | 'newestLog'): Result<readonly FileEdit[], DisplayText> {
+  if (files === 'snapshots') {
     const files = snapshotsOf(disk);
     if (files.length === 0) return fail(walMessages.noSnapshot);
     return ok(files.map((file) => ({ kind: 'remove', file })));

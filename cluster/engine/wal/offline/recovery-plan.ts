@@ -53,7 +53,7 @@ export interface LostEntries extends EntryRange {
 
 export type PlanRefusal =
   | { readonly kind: 'unknownSurvivor'; readonly name: string }
-  | { readonly kind: 'unreadable'; readonly survey: Extract<DirectoryScan, { kind: 'unreadable' }> }
+  | { readonly kind: 'unreadable'; readonly scan: Extract<DirectoryScan, { kind: 'unreadable' }> }
   | { readonly kind: 'otherEnsemble'; readonly name: string }
   | { readonly kind: 'empty'; readonly name: string };
 
@@ -72,7 +72,7 @@ export function planRecovery(
 ): Result<RecoveryPlan, PlanRefusal> {
   const chosen = comparison.scans.find(({ name }) => name === options.survivor);
   if (chosen === undefined) return fail({ kind: 'unknownSurvivor', name: options.survivor });
-  if (chosen.kind === 'unreadable') return fail({ kind: 'unreadable', survey: chosen });
+  if (chosen.kind === 'unreadable') return fail({ kind: 'unreadable', scan: chosen });
   const survivor = chosen.inspection;
   const readable = comparison.scans.filter((scan) => scan.kind === 'readable');
   const mismatch = readable.find(

@@ -105,7 +105,12 @@ describe('the account of a failure', () => {
     scene.suspendedPid = 7;
     scene.set([{ process: { kind: 'up', pid: 7 }, ageMs: 400 }, ledIn(3), follows], 'degraded');
     scene.event('leaderElected', 2, { term: 3 }).run(5);
-    scene.event('troubleFound', 1, {}, { finding: { kind: 'memberSilent', member: 1, silentMs: 5_000 } });
+    scene.event(
+      'alertRaised',
+      1,
+      {},
+      { finding: { kind: 'memberUnresponsive', member: 1, silentMs: 5_000 } },
+    );
     expect(scene.texts.map(([cause]) => cause)).toEqual(['The leader (member 1) was paused.']);
     expect(String(scene.account?.events[0]?.text)).toBe(
       'The process of the leader (member 1) was suspended by a signal.',
@@ -155,10 +160,10 @@ describe('the account of a failure', () => {
 
   it('forgets a finding that has passed without any effect', () => {
     const scene = new Scene().event(
-      'troubleFound',
+      'alertRaised',
       2,
       {},
-      { finding: { kind: 'memberSilent', member: 2, silentMs: 1_600 } },
+      { finding: { kind: 'memberUnresponsive', member: 2, silentMs: 1_600 } },
     );
     expect(scene.texts).toHaveLength(1);
     expect(scene.run(5).texts).toEqual([]);
@@ -255,9 +260,9 @@ describe('the account of a failure', () => {
       { drill: {}, accounts: new Scene().client(1, 1).killLeader().service },
       noDrills,
     );
-    expect(await handlers['explanation.list']({ run: null })).toEqual(ok([]));
-    expect(await handlers['explanation.show']({ run: null, id: 1 })).toEqual(ok(null));
-    expect(await handlers['explanation.read']({ id: null, all: true, count: 1 })).toMatchObject({
+    expect(await handlers['account.list']({ run: null })).toEqual(ok([]));
+    expect(await handlers['account.show']({ run: null, id: 1 })).toEqual(ok(null));
+    expect(await handlers['account.read']({ id: null, all: true, count: 1 })).toMatchObject({
       ok: false,
     });
     expect(await handlers['session.byMember']()).toEqual(ok([]));

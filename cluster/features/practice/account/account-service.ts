@@ -16,7 +16,6 @@ import { eventText } from '#api/history/events.ts';
 import { epochOf } from '#api/history/log-ranges.ts';
 import type { LaneMark, Lanes, TimeRange } from '#api/history/timeline.ts';
 import type { PermittedRollback } from '#api/workload/workload.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { RecordedStep } from '#engine/observation/observed-step.ts';
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';
@@ -123,7 +122,7 @@ export class AccountService {
     return this.#effects.clients;
   }
 
-  read({ id, all, count }: CommandInput<'explanation.read'>): Result<readonly FailureAccount[], ApiError> {
+  read({ id, all, count }: CommandInput<'account.read'>): Result<readonly FailureAccount[], ApiError> {
     const chosen = this.#failures.filter((failure) =>
       id === null
         ? all || failure.hasUndismissedLoss || failure === this.#failures.at(-1)
@@ -267,7 +266,7 @@ export class AccountService {
     const cause = faultCause(record);
     if (cause === null) return;
     const { fault } = record.request;
-    const cutSession = fault.kind === 'client' && fault.how === 'cut' ? record.client?.session : undefined;
+    const cutSession = fault.kind === 'client' && fault.mode === 'cut' ? record.client?.session : undefined;
     // An injection that has failed is undone without having taken effect. It has only stopped its members.
     if (this.#unconfirmed.delete(record.id) && record.state === 'healed') this.open?.retract(cause);
     if (record.state !== 'healed') {
@@ -282,7 +281,7 @@ export class AccountService {
       if (fault.kind === 'client') {
         for (const { atMs, what } of record.done) this.open?.events.add({ kind: 'data', atMs, text: what });
         // The other actions end by themselves, which is no repair.
-        if (fault.how !== 'cut' && (fault.how !== 'loseReply' || record.done.length > 0)) return;
+        if (fault.mode !== 'cut' && (fault.mode !== 'loseReply' || record.done.length > 0)) return;
       }
       const sentence = repairMessages.ended({ fault: termText(fault.kind) });
       if (ending !== 'resolved')
@@ -340,7 +339,7 @@ export class AccountService {
         (change?.state === 'running' && change.member === member));
     const mark = markOfCause(cause, describeCause(cause));
     if (isRepair && open !== null) this.#addRepair(event, 'exit');
-    else if (injection?.request.fault.kind === released.fault.ignoreFsync) {
+    else if (injection?.request.fault.kind === 'ignoreFsync') {
       // The members lose power together, so the first exit stands for all.
       if (!this.#powerCuts.has(injection.id))
         this.#addCause({ ...cause, members: injection.members, text: messages.powerCut });
@@ -422,15 +421,14 @@ export class AccountService {
 
   #addSymptom(event: EnsembleEvent): void {
     const { kind, atMs, finding } = event;
-    if (kind === released.event.alertRaised && finding !== undefined) this.#addDamage(finding, atMs);
+    if (kind === 'alertRaised' && finding !== undefined) this.#addDamage(finding, atMs);
     if (
       (kind === 'leaderLost' || kind === 'leaderElected') &&
       this.#leader !== null &&
       !this.#local.isStarting
     )
       this.#addUnexplained({ kind: 'unknown', atMs, members: [this.#leader], text: messages.leaderReplaced });
-    const isAlert =
-      finding !== undefined && kind === released.event.alertRaised && findingImpact(finding) === 'members';
+    const isAlert = finding !== undefined && kind === 'alertRaised' && findingImpact(finding) === 'members';
     if (!this.#hasBeenHealthy || !(isAlert || symptomEvents.has(kind))) return;
     const { engine } = this.#source.view();
     if (finding === undefined)

@@ -100,7 +100,7 @@ export function faultCause({
 }: FaultRecord): Cause | null {
   if (fault.kind === 'kill' || fault.kind === 'stop' || members.length === 0) return null;
   if (fault.kind === 'pause') return pauseCause(members, atMs);
-  const isCut = fault.kind === 'partition' || (fault.kind === 'client' && fault.how === 'cut');
+  const isCut = fault.kind === 'partition' || (fault.kind === 'client' && fault.mode === 'cut');
   const label: Phrase = ({ who }) =>
     isCut
       ? timelineMessages.cutOff({ who: client?.name ?? who })

@@ -2,7 +2,6 @@
 
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { parentPath } from '#base/path.ts';
-import { released } from '#base/released-names.ts';
 import { isContender } from '#features/shared/inspect/session-name.ts';
 import { deletesIn, type Write } from '../client-history/acknowledged-writes.ts';
 import type { ClientService } from '../client-history/client-service.ts';
@@ -53,7 +52,7 @@ export class Deletions {
     health,
   }: EnsembleView): { readonly atMs: number; readonly deletes: readonly Write[] } | null {
     const nowMs = this.#source.nowMs();
-    const left = health.reasons.find((finding) => finding.kind === released.finding.znodesDeleted)?.left;
+    const left = health.reasons.find((finding) => finding.kind === 'znodesDeleted')?.left;
     if (left !== undefined && left <= (this.#suspicion?.left ?? 0) - deletedMin) this.suspect(left, nowMs);
     if (this.#suspicion === null || !this.#hasNews) return null;
     const { atMs } = this.#suspicion;

@@ -136,8 +136,8 @@ describe('the account of the data', () => {
     const scene = new Scene().client(1, 1);
     const deleteAll = (root: string) =>
       scene.write([`${root}/1`, root].map((path) => ({ session: 1, counter: 10, kind: 'delete', path })));
-    const finding = { kind: 'znodesGone', before: 200, left: 100, sinceMs: 0 } as const;
-    scene.event('troubleFound', 1, {}, { finding }).run(1);
+    const finding = { kind: 'znodesDeleted', before: 200, left: 100, sinceMs: 0 } as const;
+    scene.event('alertRaised', 1, {}, { finding }).run(1);
     deleteAll('/shop').run(60);
     scene.view = { ...scene.view, health: { ...scene.view.health, reasons: [{ ...finding, left: 50 }] } };
     deleteAll('/jobs').run(1);
@@ -151,7 +151,7 @@ describe('the account of the data', () => {
     'names the subtree that a client (%s) has deleted',
     async (role) => {
       const scene = new Scene().client(1, 1, { role });
-      if (role === 'load') scene.fault(fault.parse({ kind: 'load', how: 'deleteTree', path: '/a/b c' }), 1);
+      if (role === 'load') scene.fault(fault.parse({ kind: 'load', mode: 'deleteTree', path: '/a/b c' }), 1);
       scene.write(
         ['/a/b c/1', '/a/b c/2', '/a/b c'].map((path, i) => ({
           session: 1,
@@ -161,7 +161,7 @@ describe('the account of the data', () => {
         })),
       );
       await scene
-        .event('troubleFound', 1, {}, { finding: { kind: 'znodesGone', before: 9, left: 6 } })
+        .event('alertRaised', 1, {}, { finding: { kind: 'znodesDeleted', before: 9, left: 6 } })
         .settle();
       const command = "backup restore --before 0x20000000a --path '/a/b c' --existing keep";
       expect(scene.account?.data).toMatchObject([{ kind: 'deleted', count: 3, restore: { command } }]);

@@ -6,7 +6,6 @@ import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { TimeRange } from '#api/history/timeline.ts';
 import { namingPathsMax } from '#api/tree/sessions.ts';
 import { isWithin } from '#base/path.ts';
-import { released } from '#base/released-names.ts';
 import type { TrafficReport, WaitStart } from '#engine/observation/traffic-report.ts';
 import { sessionName } from '#features/shared/inspect/session-name.ts';
 import { withMargins } from '#features/shared/timeline/ensemble-timeline.ts';
@@ -48,8 +47,8 @@ interface ExplainOptions {
 const recoveryEnds: readonly string[] = [
   'recoveryFinished',
   'recoveryFailed',
-  released.event.rebuildFinished,
-  released.event.rebuildFailed,
+  'rebuildFinished',
+  'rebuildFailed',
 ];
 
 export class Effects {
@@ -194,10 +193,10 @@ export class Effects {
     }
     if (kind === 'workloadStarted') this.#workloadStartedAtMs = atMs;
     if (kind === 'workloadStopped') this.#addVerdict(event);
-    if (kind === released.event.alertRaised && finding?.kind === released.finding.znodesDeleted)
+    if (kind === 'alertRaised' && finding?.kind === 'znodesDeleted')
       this.#deletions.suspect(finding.left, atMs);
     if (kind === 'treeRestored') this.#markRestored(String(facts['path'] ?? '/'));
-    if (kind === released.event.recoveryStarted || kind === released.event.rebuildStarted) {
+    if (kind === 'recoveryStarted' || kind === 'rebuildStarted') {
       this.isRecovering = true;
       const failure = this.#failures.addCause({
         kind: 'symptom',
@@ -206,8 +205,7 @@ export class Effects {
         text: () => messages.recoveryCause,
       });
       failure.outcome.forced();
-      const action =
-        kind === released.event.recoveryStarted ? repairMessages.beganRecovery : repairMessages.beganRebuild;
+      const action = kind === 'recoveryStarted' ? repairMessages.beganRecovery : repairMessages.beganRebuild;
       failure.repairs.add({ atMs, members: [], by: 'operator', action });
     } else if (recoveryEnds.includes(kind)) this.isRecovering = false;
     const open = this.#failures.open();
@@ -263,7 +261,7 @@ export class Effects {
     if (text !== null) events.add({ kind: 'data', atMs, text });
     if (kind === 'diverged' || finding?.kind === 'diverged' || finding?.kind === 'treesDiffer')
       data.addDivergence(finding?.kind === 'diverged' ? finding.member : kind === 'diverged' ? member : null);
-    if (kind !== 'recoveryFinished' && kind !== released.event.rebuildFinished) return;
+    if (kind !== 'recoveryFinished' && kind !== 'rebuildFinished') return;
     // The log of an embedded survivor shows what it has kept. The old history ended when the last member stopped.
     if (facts['zxid'] === undefined) this.#losses.forced(data);
     else this.#losses.replaced(data, { zxid: Number(facts['zxid']), atMs: this.#lastExitAtMs });

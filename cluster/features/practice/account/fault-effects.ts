@@ -3,7 +3,6 @@
 import type { Fault } from '#api/faults/faults.ts';
 import { unreachable } from '#base/assert.ts';
 import { durationText } from '#base/duration-text.ts';
-import { released } from '#base/released-names.ts';
 import { sizeText } from '#base/size-text.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { accountCausesMessages as messages } from '#i18n/messages/account-causes.en.ts';
@@ -53,9 +52,9 @@ export function faultEffect(fault: Fault, who: DisplayText, count = 1): DisplayT
       return messages.willCrash({ who });
     case 'partition':
       return messages.isolated({ who, count });
-    case released.fault.oneWayPartition:
+    case 'oneWayPartition':
       return (fault.direction === 'to' ? messages.cannotReceive : messages.cannotSend)({ who });
-    case released.fault.partialPartition:
+    case 'partialPartition':
       return messages.partlyCut({ who });
     case 'delayLinks':
       return messages.slowLinks({ who, delay: durationText(fault.delayMs) });
@@ -64,43 +63,41 @@ export function faultEffect(fault: Fault, who: DisplayText, count = 1): DisplayT
     case 'throttleLinks':
       return messages.narrowLinks({ who, size: sizeText(fault.bytesPerSecond) });
     case 'breakConnections':
-      return (fault.how === 'reset' ? messages.connectionsReset : messages.connectionsHalfOpen)({ who });
+      return (fault.mode === 'reset' ? messages.connectionsReset : messages.connectionsHalfOpen)({ who });
     case 'clientLinks':
-      return fault.how === 'cut'
+      return fault.mode === 'cut'
         ? messages.clientsCut({ who })
         : messages.clientsDelayed({ who, delay: durationText(fault.delayMs) });
     case 'client':
       return fault.path === '/'
-        ? clientRecoveryMessages[fault.how]({ client: who })
+        ? clientRecoveryMessages[fault.mode]({ client: who })
         : clientRecoveryMessages.loseReplyIn({ client: who, path: fault.path });
     case 'slowDisk':
       return messages.slowDisk({ who, delay: durationText(fault.delayMs) });
     case 'writeErrors':
-      return (fault.how === 'full' ? messages.diskFull : messages.diskFailing)({ who });
-    case released.fault.tornWrite:
+      return (fault.mode === 'full' ? messages.diskFull : messages.diskFailing)({ who });
+    case 'tornWrite':
       return messages.tornWrite({ who });
     case 'flipBits':
       return (fault.part.endsWith('Epoch') ? messages.wrongEpoch : messages.corrupted)({ who });
-    case released.fault.ignoreFsync:
+    case 'ignoreFsync':
       return messages.ignoresFsync({ who });
     case 'deleteFiles':
-      return deletions[fault.what]({ who });
+      return deletions[fault.files]({ who });
     case 'skewClock':
       return messages.wrongClock({ who });
     case 'misconfigure':
-      return fault.what === 'property' || fault.what === 'systemProperty'
+      return fault.setting === 'property' || fault.setting === 'systemProperty'
         ? messages.wrongProperty({ who, name: fault.name, value: String(fault.value) })
-        : misconfigurations[fault.what]({ who });
-    case released.fault.addInvalidMember:
-      return (
-        fault.how === released.invalidMember.duplicate ? messages.addedTwice : messages.addedUnreachable
-      )({ who });
-    case released.fault.startRemovedMember:
+        : misconfigurations[fault.setting]({ who });
+    case 'addInvalidMember':
+      return (fault.mode === 'duplicate' ? messages.addedTwice : messages.addedUnreachable)({ who });
+    case 'startRemovedMember':
       return messages.removedRunning({ who });
-    case released.fault.disruptApply:
-      return (fault.how === 'stall' ? messages.applyStalled : messages.applySkipped)({ who });
+    case 'disruptApply':
+      return (fault.mode === 'stall' ? messages.applyStalled : messages.applySkipped)({ who });
     case 'load':
-      return loads[fault.how]({
+      return loads[fault.mode]({
         who,
         path: fault.path,
         clients: fault.clients,

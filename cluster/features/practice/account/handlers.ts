@@ -13,21 +13,21 @@ export function accountHandlers(
   // The operator of a drill must find the cause. The debrief then reads the recording.
   const live = drill === null ? accounts : null;
   return {
-    'explanation.list': async ({ run }) =>
+    'account.list': async ({ run }) =>
       ok(
         run === null
           ? (live?.list() ?? [])
           : (await recordings.failures(run)).map(({ diagram, ...rest }) => rest),
       ),
-    'explanation.read': async (input) => live?.read(input) ?? fail(accountErrors.withheld()),
-    'explanation.check': async ({ path }) =>
+    'account.read': async (input) => live?.read(input) ?? fail(accountErrors.withheld()),
+    'account.check': async ({ path }) =>
       live === null ? fail(accountErrors.withheld()) : ok(live.clients.check(path)),
-    'explanation.dismiss': async ({ id }) => live?.dismiss(id) ?? fail(accountErrors.withheld()),
+    'account.dismiss': async ({ id }) => live?.dismiss(id) ?? fail(accountErrors.withheld()),
     'lanes.read': async (input) => accounts.readLanes(input),
     'log.acknowledgement': async ({ zxid }) => ok(live?.clients.writes.find(Number(zxid)) ?? null),
     'session.byMember': async () => ok(live?.clients.byMember() ?? []),
     'session.ended': async ({ count }) => ok(live?.clients.ended(count) ?? { total: 0, sessions: [] }),
-    'explanation.show': async ({ run, id }) =>
+    'account.show': async ({ run, id }) =>
       run === null
         ? (live?.show(id) ?? ok(null))
         : ok((await recordings.failures(run)).find((failure) => failure.id === id) ?? null),

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { faultRequest } from '#api/faults/faults.ts';
-import { released } from '#base/released-names.ts';
 import type { SampleMember } from '#control/supervisor/testing/sample-ensemble.ts';
 import { down, ledIn, Scene } from './testing/scene.ts';
 
@@ -107,11 +106,11 @@ describe('the lanes of the members and the writes', () => {
   });
 
   it('name a missing data directory that no injected fault explains', () => {
-    const finding = { kind: 'directoryRefused', member: 2, problem: 'missing', words: '' };
+    const finding = { kind: 'directoryRefused', member: 2, problem: 'missing', lastOutput: '' };
     const scene = healthy()
       .set([ledIn(2), down, following(1, 2)], 'degraded')
       .event('memberKilled', 2);
-    scene.run(1).event(released.event.alertRaised, 2, {}, { finding });
+    scene.run(1).event('alertRaised', 2, {}, { finding });
     expect(String(scene.account?.summary?.headline)).toBe(
       'Member 2 was killed, and the data directory of member 2 was found missing.',
     );
@@ -232,7 +231,7 @@ describe('the lanes of the members and the writes', () => {
 
 describe('the lanes of the clients', () => {
   const cutOff = (scene: Scene, state: 'active' | 'healed', injectedAtMs = scene.nowMs) => {
-    const request = faultRequest.parse({ fault: { kind: 'client', how: 'cut' }, target: '/lock' });
+    const request = faultRequest.parse({ fault: { kind: 'client', mode: 'cut' }, target: '/lock' });
     const client = { session: '1', name: 'a', ephemerals: 1 };
     const times = { injectedAtMs, endsAtMs: null, healedAtMs: null };
     scene.service.faultChanged({
@@ -311,7 +310,7 @@ describe('the lanes of the clients', () => {
 
   it('do not count from that cut for a connection that it has spared', () => {
     const scene = contenders();
-    const request = faultRequest.parse({ fault: { kind: 'clientLinks', how: 'cut' }, target: '1' });
+    const request = faultRequest.parse({ fault: { kind: 'clientLinks', mode: 'cut' }, target: '1' });
     const times = { injectedAtMs: scene.nowMs, endsAtMs: null, healedAtMs: null };
     scene.activeFaults = [{ id: 'f1', request, members: [1], state: 'active', done: [], undo: [], ...times }];
     scene.run(3).client(1, 1, { closedAtMs: scene.nowMs });

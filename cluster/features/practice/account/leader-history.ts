@@ -40,7 +40,7 @@ async function precedingZxid(
     leader,
     ...view.members.filter(({ process }) => process.kind === 'up'),
   ])) {
-    const found = await storage.findInLog({ member, place: { kind: 'zxid', zxid: String(zxid) } });
+    const found = await storage.findInLog({ member, position: { kind: 'zxid', zxid: String(zxid) } });
     if (!found.ok || found.value.index === null) continue;
     const from = found.value.index - 1;
     if (from === 0) return 0;
@@ -68,7 +68,7 @@ async function readServerGap(
   if (term > previousTerm)
     return [{ after: lastBelow(term * epochZxids), below: term * epochZxids, fromMs: 0, toMs: nowMs }];
   const toMs = startTimeOf(leader);
-  const first = await storage.findInLog({ member, place: { kind: 'time', timeMs: toMs } });
+  const first = await storage.findInLog({ member, position: { kind: 'time', timeMs: toMs } });
   const below = Number.POSITIVE_INFINITY;
   return first.ok ? [{ after: lastBelow(first.value.index ?? below), below, fromMs: 0, toMs }] : null;
 }

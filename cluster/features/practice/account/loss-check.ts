@@ -163,7 +163,7 @@ export class LossCheck {
 
 /** Null if the leader's log does not have the transaction, or cannot be read. */
 export async function indexOfZxid({ storage }: AccountSource, zxid: number): Promise<number | null> {
-  const found = await storage.findInLog({ member: null, place: { kind: 'zxid', zxid: String(zxid) } });
+  const found = await storage.findInLog({ member: null, position: { kind: 'zxid', zxid: String(zxid) } });
   return found.ok ? found.value.index : null;
 }
 

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { fault } from '#api/faults/faults.ts';
-import { released } from '#base/released-names.ts';
 import { follows } from '#control/supervisor/testing/sample-ensemble.ts';
 import { down, ledIn, Scene } from './testing/scene.ts';
 
@@ -62,10 +61,10 @@ describe('the account of a client that expires in a healthy ensemble', () => {
 });
 
 it('keeps a missing data directory in the account after its member is killed', () => {
-  const finding = { kind: 'directoryRefused', member: 2, problem: 'missing', words: null } as const;
+  const finding = { kind: 'directoryRefused', member: 2, problem: 'missing', lastOutput: null } as const;
   const scene = new Scene()
     .set([ledIn(2), follows, follows], 'degraded')
-    .event(released.event.alertRaised, 2, {}, { finding })
+    .event('alertRaised', 2, {}, { finding })
     .run(1);
   scene.set([ledIn(2), down, follows], 'degraded').event('memberKilled', 2);
   expect(causesOf(scene)).toEqual([
@@ -83,7 +82,7 @@ it('describes several one-way cuts as the partition that they make', () => {
   scene.view = { ...scene.view, members };
   for (const member of [1, 2, 3]) {
     scene.faultId = `cut ${member}`;
-    scene.fault(fault.parse({ kind: released.fault.oneWayPartition, direction: 'to' }), member);
+    scene.fault(fault.parse({ kind: 'oneWayPartition', direction: 'to' }), member);
   }
   expect(causesOf(scene)).toEqual(['The network separated member 3 from members 1 (the leader) and 2.']);
 });

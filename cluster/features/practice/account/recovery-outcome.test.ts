@@ -151,7 +151,7 @@ describe('a lost ephemeral znode', () => {
 
   it('is not held against a client that is cut off, another subtree or a dismissed failure', async () => {
     const scene = create(connect(new Scene(), 1), 1, '/a/b');
-    const request = faultRequest.parse({ fault: { kind: 'client', how: 'cut' }, target: '/a/b' });
+    const request = faultRequest.parse({ fault: { kind: 'client', mode: 'cut' }, target: '/a/b' });
     scene.activeFaults = [{ id: 'f1', request, client: { session: '1' } } as FaultRecord];
     expect(await expire(scene, 1)).toEqual([]);
     scene.activeFaults = [];

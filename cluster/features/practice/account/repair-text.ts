@@ -4,28 +4,18 @@ import type { EngineName } from '#api/engine/engines.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { eventText } from '#api/history/events.ts';
 import { hexId } from '#base/ids.ts';
-import { released } from '#base/released-names.ts';
 import { asSentence, type DisplayText } from '#i18n/message.ts';
 import { accountCausesMessages as messages } from '#i18n/messages/account-causes.en.ts';
 
-const dataEvents: readonly EnsembleEvent['kind'][] = [
-  released.event.logTruncated,
-  'repaired',
-  'fenced',
-  'treeRestored',
-];
+const dataEvents: readonly EnsembleEvent['kind'][] = ['logTruncated', 'repaired', 'fenced', 'treeRestored'];
 
 /** Null for any other event. */
 export function repairText(event: EnsembleEvent, engine: EngineName): DisplayText | null {
   const { kind, member, facts } = event;
-  if (
-    dataEvents.includes(kind) ||
-    (kind === released.event.alertRaised && event.finding?.kind === 'directoryRefused')
-  )
+  if (dataEvents.includes(kind) || (kind === 'alertRaised' && event.finding?.kind === 'directoryRefused'))
     return asSentence(eventText(event, engine));
   if (kind === 'changeFinished' && facts['change'] === 'replace') return messages.replaced({ member });
-  if (kind === released.event.rebuildFinished)
-    return messages.rebuilt({ zxid: hexId(String(facts['zxid'])) });
+  if (kind === 'rebuildFinished') return messages.rebuilt({ zxid: hexId(String(facts['zxid'])) });
   if (kind !== 'recoveryFinished') return null;
   return engine === 'zookeeper'
     ? messages.combined({ zxid: hexId(String(facts['zxid'])) })

@@ -6,7 +6,6 @@ import type { LaneMark, RepairActor, TimeRange } from '#api/history/timeline.ts'
 import { longestOf } from '#api/timeline/interruptions.ts';
 import { endOfStop } from '#api/timeline/story.ts';
 import { durationText } from '#base/duration-text.ts';
-import { released } from '#base/released-names.ts';
 import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
 import { nameMembers } from '#features/shared/timeline/member-names.ts';
 import { asTitle, type DisplayText, termText } from '#i18n/message.ts';
@@ -70,14 +69,14 @@ export class RepairActors {
   }
 }
 
-const componentActions: Readonly<Record<ComponentRepair['what'], MemberAction>> = {
+const componentActions: Readonly<Record<ComponentRepair['component'], MemberAction>> = {
   links: messages.repairedLinks,
   clientLinks: messages.repairedClientLinks,
   disk: messages.repairedDisk,
   clock: messages.repairedClock,
   configuration: messages.corrected,
   load: messages.stoppedLoad,
-  [released.component.removedMembers]: messages.stoppedStrays,
+  removedMembers: messages.stoppedRemovedMembers,
 };
 
 export function faultRepair(

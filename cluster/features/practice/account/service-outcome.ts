@@ -174,7 +174,7 @@ export function describeState(view: EnsembleView): DisplayText | null {
   const { health, engine, leader, settings } = view;
   const findings = health.reasons.filter((finding) => findingImpact(finding) === 'members');
   const running = view.members.filter(
-    ({ standing, process }) => standing === 'voter' && process.kind === 'up',
+    ({ membership, process }) => membership === 'voter' && process.kind === 'up',
   );
   const lacksOnlyLeader = leader === null && running.length >= majorityOf(health.total);
   const mayLead = running.some(({ report }) => report?.repairing !== true);

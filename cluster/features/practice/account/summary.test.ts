@@ -85,7 +85,7 @@ describe('the summary of a failure', () => {
 
   it('names the client whose fault was undone', () => {
     const scene = new Scene().client(1, 2);
-    const request = faultRequest.parse({ fault: { kind: 'client', how: 'cut' }, target: '2' });
+    const request = faultRequest.parse({ fault: { kind: 'client', mode: 'cut' }, target: '2' });
     const client = { session: '1', name: 'worker', ephemerals: 0 };
     const times = { injectedAtMs: scene.nowMs, endsAtMs: null, healedAtMs: null };
     const record = { id: 'f1', request, client, members: [2], done: [], undo: [], ...times };

@@ -94,9 +94,9 @@ export class RoundFaults {
   }
 
   /** A client may close one of its sessions at this moment, which the fault then cannot affect. */
-  async #injectInto(targets: Sessions, how: 'disconnect' | 'expire' | 'cut'): Tested {
+  async #injectInto(targets: Sessions, mode: 'disconnect' | 'expire' | 'cut'): Tested {
     const results = await Promise.all(
-      targets.map(({ id }) => this.#request({ kind: 'client', how }, hexId(id))),
+      targets.map(({ id }) => this.#request({ kind: 'client', mode }, hexId(id))),
     );
     return results.find((result, index) => !result.ok && !targets[index]?.connection.isClosing) ?? ok(null);
   }
@@ -117,7 +117,7 @@ export class RoundFaults {
   async #killLeader([client]: Sessions): Tested {
     const { ensemble } = this.#observation;
     const { engine, leader, members } = ensemble.view();
-    const own = members.find(({ id, standing }) => id === client?.member && standing === 'voter')?.id;
+    const own = members.find(({ id, membership }) => id === client?.member && membership === 'voter')?.id;
     if (engine !== 'zookeeper' && own !== undefined && own !== leader) {
       const transferred = await ensemble.runAction({ kind: 'transfer', to: own });
       if (!transferred.ok) return fail(messages.faultFailed({ problem: transferred.error.what }));
@@ -133,7 +133,7 @@ export class RoundFaults {
 
   async #killMajority(targets: Sessions, durationMs: number): Tested {
     const { leader, members } = this.#observation.ensemble.view();
-    const voters = members.filter(({ standing }) => standing === 'voter').map(({ id }) => id);
+    const voters = members.filter(({ membership }) => membership === 'voter').map(({ id }) => id);
     const preferred = [targets[0]?.member, leader, ...voters].filter((id) =>
       voters.some((voter) => voter === id),
     );

@@ -4,13 +4,11 @@
  * policies are disabled by default.
  */
 
-import { standardName, valueAliases } from '#api/aliases.ts';
 import { engineRefusal } from '#api/engine/engine-refusal.ts';
 import { type AutopilotPolicy, type AutopilotView, autopilotPolicy } from '#api/ensemble/autopilot.ts';
 import { policyUnavailableReason } from '#api/ensemble/autopilot-support.ts';
 import type { ApiError } from '#api/errors.ts';
 import type { NextStep } from '#api/recovery/next-step.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { NewEvent } from '#control/supervisor/event-history.ts';
 import { recordSaveFailed } from '#control/supervisor/failures.ts';
@@ -44,10 +42,10 @@ const backupsPeriodMs = 30_000;
 const policies = {
   restartCrashed: takeSteps('restartCrashed'),
   replaceLost: takeSteps('replaceLost'),
-  [released.policy.drainSlowDisk]: avoidSlowDisk,
+  drainSlowDisk: avoidSlowDisk,
   readOnlyWhenFull,
   backups,
-  [released.policy.replaceDiverged]: takeSteps(released.policy.replaceDiverged),
+  replaceDiverged: takeSteps('replaceDiverged'),
   resumePaused: takeSteps('resumePaused'),
   restartStalled: takeSteps('restartStalled'),
   applySettings,
@@ -109,8 +107,7 @@ export class Autopilot {
     if (autopilot.length === before.size && autopilot.every((name) => before.has(name))) return ok(this.view);
     const saved = ensembleStore.update({ autopilot });
     if (!saved.ok) return fail(recordSaveFailed(saved.error));
-    const names = autopilot.map((name) => standardName(valueAliases.policy, name));
-    const settings = `autopilot ${names.length === 0 ? 'off' : names.join(', ')}`;
+    const settings = `autopilot ${autopilot.length === 0 ? 'off' : autopilot.join(', ')}`;
     event({ kind: 'settingsChanged', level: 'info', member: null, facts: { settings } });
     this.#restartPolling();
     changed();
@@ -234,7 +231,7 @@ export class Autopilot {
       const facts = { reason, todo, page };
       const cause = finding === undefined ? {} : { finding };
       this.#options.event({
-        kind: released.event.autopilotEscalated,
+        kind: 'autopilotEscalated',
         level: 'warn',
         member,
         facts,

@@ -14,7 +14,7 @@ import { findEscalations } from './escalations.ts';
 import { connectedLeader, missingDirectory, sampleContext, secondCrashed } from './testing/sample-context.ts';
 
 describe('the autopilot escalates', () => {
-  const enabled = new Set(['restartCrashed', 'replaceLost', 'mendDiverged'] as const);
+  const enabled = new Set(['restartCrashed', 'replaceLost', 'replaceDiverged'] as const);
   const escalations = (members: readonly SampleMember[], reasons: readonly HealthReason[], change = {}) =>
     findEscalations(
       { ...sampleContext(members, reasons, change), memberSteps: [operate('start', 2, '')] },
@@ -46,7 +46,7 @@ describe('the autopilot escalates', () => {
   });
 
   it('the root cause instead of its symptoms', () => {
-    const full: HealthReason = { kind: 'diskTrouble', member: 2, disk: 'full' };
+    const full: HealthReason = { kind: 'diskError', member: 2, disk: 'full' };
     const missing: HealthReason = { kind: 'noQuorum', working: 1, needed: 2 };
     const pages = (reasons: readonly HealthReason[]) =>
       escalations([connectedLeader, follows, follows], reasons).map(({ page }) => page);
@@ -55,7 +55,7 @@ describe('the autopilot escalates', () => {
   });
 
   it('findings that no enabled policy handles', () => {
-    const clock: HealthReason = { kind: 'clockOff', member: 2, offsetMs: 3_600_000 };
+    const clock: HealthReason = { kind: 'clockSkew', member: 2, offsetMs: 3_600_000 };
     expect(
       inEnglish(escalations([connectedLeader, crashedWith(), follows], [secondCrashed, clock])),
     ).toMatchObject([{ member: 2, what: 'The clock of member 2 is 1 h ahead.', page: 'wrong-clock' }]);

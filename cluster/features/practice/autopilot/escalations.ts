@@ -9,25 +9,24 @@ import { findingText, isEnsembleServing, runbookPageOf } from '#api/findings/fin
 import type { Finding } from '#api/findings/health.ts';
 import type { NextStep } from '#api/recovery/next-step.ts';
 import type { PageName } from '#api/runbook/runbook.ts';
-import { released } from '#base/released-names.ts';
 import { asSentence } from '#i18n/message.ts';
 import { isHandled } from './policies/repairs.ts';
 import type { Escalation, PolicyContext } from './policy.ts';
 
 /** How long a finding must persist before it is escalated. Unlisted kinds are never escalated. */
 const escalationDelayMs: Partial<Record<Finding['kind'], number>> = {
-  [released.finding.diskError]: 0,
-  [released.finding.clockSkew]: 5_000,
-  [released.finding.removedMemberRunning]: 5_000,
+  diskError: 0,
+  clockSkew: 5_000,
+  removedMemberRunning: 5_000,
   voterUnknown: 10_000,
   changeUnfinished: 40_000,
   electionStorm: 15_000,
   partitioned: 20_000,
   linkCut: 20_000,
-  [released.finding.linkDown]: 20_000,
+  linkDown: 20_000,
   overload: 20_000,
   sessionsExpiring: 10_000,
-  [released.finding.znodesDeleted]: 0,
+  znodesDeleted: 0,
   noLeader: 30_000,
   noQuorum: 30_000,
   slowDisk: 30_000,
@@ -37,7 +36,7 @@ const escalationDelayMs: Partial<Record<Finding['kind'], number>> = {
   memberDown: 30_000,
   crashLoop: 30_000,
   memberPaused: 30_000,
-  [released.finding.memberUnresponsive]: 60_000,
+  memberUnresponsive: 60_000,
   applyStalled: 60_000,
   memberNotServing: 30_000,
   memberLost: 30_000,

@@ -123,7 +123,7 @@ describe('a crashed member', () => {
     expect(
       restartCrashed(sampleContext([connectedLeader, crashedWith(), follows], [missingDirectory])),
     ).toEqual([]);
-    const stopping: HealthReason = { kind: 'memberDown', member: 2, state: 'stopped', words: null };
+    const stopping: HealthReason = { kind: 'memberDown', member: 2, state: 'stopped', lastOutput: null };
     expect(restartCrashed(sampleContext([connectedLeader, stopped, follows], [stopping]))).toEqual([]);
   });
 });
@@ -189,7 +189,7 @@ describe('a member with an unusable data directory', () => {
   it('is replaced after divergence only by the policy for divergence', () => {
     const differs: HealthReason = { kind: 'diverged', member: 2, index: 7, majority: [1, 3] };
     const context = sampleContext([connectedLeader, follows, follows], [differs]);
-    expect(withSteps('mendDiverged', replacement)(context)).toMatchObject([{ action: replace }]);
+    expect(withSteps('replaceDiverged', replacement)(context)).toMatchObject([{ action: replace }]);
     expect(replaceLost(context)).toEqual([]);
   });
 
@@ -255,7 +255,7 @@ describe('disk policies', () => {
   });
 
   it('enable read-only mode while a disk is full, then revert it', () => {
-    const full: HealthReason = { kind: 'diskTrouble', member: 2, disk: 'full' };
+    const full: HealthReason = { kind: 'diskError', member: 2, disk: 'full' };
     const defaults = redactSettings(defaultSettings);
     const settings = { ...defaults, clients: { ...defaults.clients, readOnlyMode: 'off' as const } };
     const members = [leads, follows, follows];
@@ -341,7 +341,7 @@ describe('the intention of the autopilot', () => {
   it('resumes a member that another process has suspended, but does not restart a silent one', () => {
     const silent = sampleContext(
       [connectedLeader, follows, follows],
-      [{ kind: 'memberSilent', member: 2, silentMs: 2_000 }],
+      [{ kind: 'memberUnresponsive', member: 2, silentMs: 2_000 }],
     );
     expect(resumePaused(silent)).toMatchObject([{ action: { kind: 'resume', member: 2 } }]);
     expect(withSteps('resumePaused', operate('restart', 2, ''))(silent)).toEqual([]);

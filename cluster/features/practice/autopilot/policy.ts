@@ -128,6 +128,6 @@ function uptimeMs(member: number | null, { members }: PolicyContext['ensemble'])
 }
 
 function isHealthyVoter(member: number | null, { members, health }: PolicyContext['ensemble']): boolean {
-  const isVoter = members.some(({ id, standing }) => id === member && standing === 'voter');
+  const isVoter = members.some(({ id, membership }) => id === member && membership === 'voter');
   return isVoter && !health.reasons.some((finding) => 'member' in finding && finding.member === member);
 }

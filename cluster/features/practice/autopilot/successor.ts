@@ -9,9 +9,9 @@ export function selectSuccessor({ ensemble }: PolicyContext): MemberView | null 
   const problems = health.reasons.filter((reason) => findingImpact(reason) !== 'nothing');
   const unhealthy = new Set(problems.flatMap((reason) => ('member' in reason ? [reason.member] : [])));
   const candidates = members.filter(
-    ({ id, standing, report, process }) =>
+    ({ id, membership, report, process }) =>
       id !== leader &&
-      standing === 'voter' &&
+      membership === 'voter' &&
       process.kind === 'up' &&
       report?.leader === leader &&
       !unhealthy.has(id),

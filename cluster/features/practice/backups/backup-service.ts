@@ -25,7 +25,6 @@ import type {
 } from '#api/recovery/backups.ts';
 import type { ZnodeHistory } from '#api/tree/znode-commands.ts';
 import type { PermittedRollback } from '#api/workload/workload.ts';
-import type { released } from '#base/released-names.ts';
 import { fail, ok } from '#base/result.ts';
 import { tryFileOperation } from '#control/jobs/file-errors.ts';
 import type { JobRunner } from '#control/jobs/job-runner.ts';
@@ -45,8 +44,8 @@ import { Schedule } from './schedule.ts';
 import { TreeSources } from './sources.ts';
 
 type HistoryRequest = CommandInput<'znode.history'>;
-type PastRequest = CommandInput<typeof released.command.znodeGetAt>;
-type PastValue = CommandOutput<typeof released.command.znodeGetAt>;
+type PastRequest = CommandInput<'znode.getAt'>;
+type PastValue = CommandOutput<'znode.getAt'>;
 
 export interface BackupServiceOptions extends ChangeEnvironment {
   readonly offline: JobRunner;

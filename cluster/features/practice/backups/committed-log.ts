@@ -1,7 +1,6 @@
 /** Finds the current commit point and the data directories to read the log from. */
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { lastTransaction } from '#api/history/log-ranges.ts';
-import { released } from '#base/released-names.ts';
 import { recordedZxid } from '#control/supervisor/boot-record.ts';
 import { memberFolders } from '#control/supervisor/data-folder.ts';
 import type { ChangeEnvironment } from '#control/supervisor/environment.ts';
@@ -73,7 +72,7 @@ export function rankMembers(members: EnsembleView['members'], leader: number | n
     process.kind !== 'up' ? 2 : id === leader ? 1 : 0;
   const lastIndex = ({ report }: EnsembleView['members'][number]): number => report?.last ?? 0;
   return members
-    .filter(({ standing }) => standing !== 'lost' && standing !== released.memberState.creating)
+    .filter(({ membership }) => membership !== 'lost' && membership !== 'creating')
     .toSorted((a, b) => rank(a) - rank(b) || lastIndex(b) - lastIndex(a))
     .map(({ id }) => id);
 }

@@ -1,6 +1,5 @@
 /** Command handlers for backups, restores and imports. */
 
-import { released } from '#base/released-names.ts';
 import type { Handlers } from '#control/console-server/handlers.ts';
 import type { BackupService } from './backup-service.ts';
 import { backupJobs } from './jobs.ts';
@@ -24,6 +23,6 @@ export function backupHandlers(backups: BackupService) {
       backups.sources.run(backupJobs.readPast, { source: backups.sources.fileSource(file), path }),
     'tree.import': (input) => backups.restorer.import(input),
     'znode.history': (input) => backups.history(input),
-    [released.command.znodeGetAt]: (input) => backups.readPastValue(input),
+    'znode.getAt': (input) => backups.readPastValue(input),
   } satisfies Handlers;
 }

@@ -18,7 +18,6 @@ import {
 } from '#api/recovery/backups.ts';
 import { deletion, searchHit, treeOperationView } from '#api/tree/tree-operations.ts';
 import { znodeCommands, znodeHistory } from '#api/tree/znode-commands.ts';
-import { released } from '#base/released-names.ts';
 import { defineJobs } from '#control/jobs/jobs.ts';
 import { ensembleSource, jobSource, serverDirectories } from '#features/shared/tree-files/source.ts';
 import { importsLocation } from './import-records.ts';
@@ -131,7 +130,7 @@ export const backupJobs = defineJobs({
   },
   readPast: {
     input: z.object({ source: jobSource, path: z.string() }),
-    output: znodeCommands[released.command.znodeGetAt].output,
+    output: znodeCommands['znode.getAt'].output,
   },
   exportTree: {
     input: z.object({ source: jobSource, path: z.string(), file: z.string(), ensemble: z.string() }),

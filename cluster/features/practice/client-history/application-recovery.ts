@@ -1,6 +1,5 @@
 /** Gives the applications time to react to a failure, and then says what they have not recovered. */
 
-import { standardFaultKind } from '#api/aliases.ts';
 import type { CommandOutput } from '#api/commands.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { Outcome } from '#api/errors.ts';
@@ -80,7 +79,7 @@ export class ApplicationRecovery {
   }
 
   /** `hasWritten` says whether an application has written in the subtree. */
-  check(path: string, hasWritten: () => boolean): CommandOutput<'explanation.check'> {
+  check(path: string, hasWritten: () => boolean): CommandOutput<'account.check'> {
     const { health, engine } = this.#source.view();
     const { live, ephemerals } = this.#sessions();
     const applications = live.filter(({ role }) => role === 'application');
@@ -206,7 +205,7 @@ function blocksClient({ request, client }: FaultRecord, { description }: Missing
 }
 
 function activeFaultText({ id, request: { fault }, client }: FaultRecord): DisplayText {
-  return fault.kind === 'client' && fault.how === 'loseReply'
+  return fault.kind === 'client' && fault.mode === 'loseReply'
     ? messages.noWriteYet({ id, client: client?.name, path: fault.path })
-    : messages.faultActive({ id, fault: standardFaultKind(fault.kind) });
+    : messages.faultActive({ id, fault: fault.kind });
 }

@@ -88,7 +88,7 @@ export class ClientService {
     this.sessions.add(report);
   }
 
-  check(path: string): CommandOutput<'explanation.check'> {
+  check(path: string): CommandOutput<'account.check'> {
     const isApplication = (id: string) => this.sessions.identify(id).role === 'application';
     return this.recovery.check(path, () => this.writes.has(path, isApplication));
   }

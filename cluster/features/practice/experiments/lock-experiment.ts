@@ -136,7 +136,7 @@ export class LockExperiment {
       else if (kind === 'connected') times.reconnected ??= Date.now();
     });
     return this.#source.faults.inject(
-      faultRequest.parse({ fault: { kind: 'client', how: 'cut' }, target: held.value }),
+      faultRequest.parse({ fault: { kind: 'client', mode: 'cut' }, target: held.value }),
     );
   }
 

@@ -2,7 +2,6 @@
 
 import type { ApiError } from '#api/errors.ts';
 import { unreachable } from '#base/assert.ts';
-import { released } from '#base/released-names.ts';
 import { ok, type Result } from '#base/result.ts';
 import { actOnClient } from './client-actions.ts';
 import type { FaultContext } from './fault-context.ts';
@@ -24,7 +23,7 @@ export async function applyFault(
       );
     case 'pause':
       return forEachTarget(context, handle, async (member) => pauseProcess(context, handle, member));
-    case released.fault.tornWrite:
+    case 'tornWrite':
     case 'flipBits':
     case 'deleteFiles':
       return injectFileFault(context, handle, fault);
@@ -32,11 +31,9 @@ export async function applyFault(
       return forEachTarget(context, handle, (member) =>
         context.engine.misconfigure(context, handle, { member, fault }),
       );
-    case released.fault.addInvalidMember:
-      return fault.how === released.invalidMember.duplicate
-        ? addTwice(context, handle)
-        : addUnreachable(context, handle);
-    case released.fault.startRemovedMember:
+    case 'addInvalidMember':
+      return fault.mode === 'duplicate' ? addTwice(context, handle) : addUnreachable(context, handle);
+    case 'startRemovedMember':
       return startRemovedMembers(context, handle);
     case 'load':
       return context.loads.start(handle, { load: fault, servers: connectStringOf(context, handle) });
@@ -45,8 +42,8 @@ export async function applyFault(
     case 'starve':
     case 'crashAt':
     case 'partition':
-    case released.fault.oneWayPartition:
-    case released.fault.partialPartition:
+    case 'oneWayPartition':
+    case 'partialPartition':
     case 'delayLinks':
     case 'unreliableLinks':
     case 'throttleLinks':
@@ -54,9 +51,9 @@ export async function applyFault(
     case 'clientLinks':
     case 'slowDisk':
     case 'writeErrors':
-    case released.fault.ignoreFsync:
+    case 'ignoreFsync':
     case 'skewClock':
-    case released.fault.disruptApply:
+    case 'disruptApply':
       return ok(null);
     default:
       return unreachable(fault);

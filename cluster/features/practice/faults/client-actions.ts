@@ -16,7 +16,7 @@ import type { FaultHandle } from './fault-handle.ts';
 export async function actOnClient(
   context: FaultContext,
   handle: FaultHandle,
-  { how: mode }: FaultOf<'client'>,
+  { mode }: FaultOf<'client'>,
 ): Outcome<null> {
   if (mode === 'expire') {
     const id = handle.entry.record.client?.session ?? '';
@@ -37,7 +37,7 @@ export function endLostReply(
   const { request, client, done } = handle.entry.record;
   if (
     request.fault.kind !== 'client' ||
-    request.fault.how !== 'loseReply' ||
+    request.fault.mode !== 'loseReply' ||
     client === undefined ||
     done.length > 0
   )

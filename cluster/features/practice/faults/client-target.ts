@@ -23,14 +23,14 @@ export async function findClients(
   if (fault.kind !== 'client') return fail(clientRecoveryErrors.needsMembers({ target }));
   if (context.drill !== null) return fail(clientRecoveryErrors.inDrill());
   if (!isClientTarget(target)) return fail(clientRecoveryErrors.needsClient({ target }));
-  if (fault.how !== 'loseReply' && fault.path !== '/') return fail(clientRecoveryErrors.unusedPath());
+  if (fault.mode !== 'loseReply' && fault.path !== '/') return fail(clientRecoveryErrors.unusedPath());
   const ids = target.startsWith('/')
     ? await findSessions(context, withoutTrailingSlash(target))
     : ok([String(BigInt(target))]);
   if (!ids.ok) return ids;
   const clients: Client[] = [];
   for (const id of ids.value) {
-    const client = await describeClient(context, id, fault.how);
+    const client = await describeClient(context, id, fault.mode);
     if (!client.ok) return client;
     clients.push(client.value);
   }
@@ -40,7 +40,7 @@ export async function findClients(
 async function describeClient(
   context: FaultContext,
   id: string,
-  mode: FaultOf<'client'>['how'],
+  mode: FaultOf<'client'>['mode'],
 ): Outcome<Client> {
   const shown = await queryMember(context, null, { kind: 'showSession', id, namesMax: 1 });
   if (!shown.ok) return shown;

@@ -45,7 +45,7 @@ it('previews the same targets that injection selects with the same seed', async 
 
 it('closes a stuck fault once its member has been removed', async () => {
   const supervisor = await ensembles.startHealthy();
-  const request = faultRequest.parse({ fault: { kind: 'misuseMembership' }, target: '1' });
+  const request = faultRequest.parse({ fault: { kind: 'addInvalidMember' }, target: '1' });
   await supervisor.faults.inject(request);
   // Without a quorum, the added member cannot be removed.
   for (const member of [1, 2, 3]) await supervisor.operate(member, 'kill');

@@ -3,18 +3,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { DirectedLink } from '#api/faults/fault-plans.ts';
 import { type FaultKind, type FaultRequest, faultRequest } from '#api/faults/faults.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { groupsOf } from '#features/shared/timeline/link-cuts.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { faultsMessages } from '#i18n/messages/faults.en.ts';
 import type { FaultEntry } from './fault-entry.ts';
 
-const cutKinds: readonly FaultKind[] = [
-  'partition',
-  released.fault.oneWayPartition,
-  released.fault.partialPartition,
-];
+const cutKinds: readonly FaultKind[] = ['partition', 'oneWayPartition', 'partialPartition'];
 
 export const isCutKind = (kind: FaultKind): boolean => cutKinds.includes(kind);
 
@@ -38,7 +33,7 @@ export function cutRequests(
     receivers.map((id) => {
       const peers = members.filter((other) => links.some(({ from, to }) => from === other && to === id));
       return faultRequest.parse({
-        fault: { kind: released.fault.oneWayPartition, direction: 'to', peers: peers.join(',') },
+        fault: { kind: 'oneWayPartition', direction: 'to', peers: peers.join(',') },
         target: String(id),
       });
     }),

@@ -2,7 +2,6 @@
 
 import type { ApiError } from '#api/errors.ts';
 import type { FaultOf, HealProbe } from '#api/faults/faults.ts';
-import type { released } from '#base/released-names.ts';
 import type { Result } from '#base/result.ts';
 import type { JobRunner } from '#control/jobs/job-runner.ts';
 import type { JobOutput } from '#control/jobs/jobs.ts';
@@ -17,7 +16,7 @@ import type { faultJobs } from './jobs.ts';
 import type { LoadFaults } from './load-faults.ts';
 import type { RemovedMemberProcesses } from './removed-member-processes.ts';
 
-export type FileFault = FaultOf<typeof released.fault.tornWrite | 'flipBits' | 'deleteFiles'>;
+export type FileFault = FaultOf<'tornWrite' | 'flipBits' | 'deleteFiles'>;
 
 /** The parts of fault injection that differ between engines. `api/faults/fault-support.ts` lists what each supports. */
 export interface EngineFaults {

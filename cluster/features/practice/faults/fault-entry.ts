@@ -3,7 +3,6 @@
 import { z } from 'zod';
 import { faultRecord } from '#api/faults/faults.ts';
 import { member } from '#api/member-id.ts';
-import { released } from '#base/released-names.ts';
 import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
 import type { ActiveFault } from '#engine/fault-injection/effective-faults.ts';
 import { fileEdit } from './file-edits.ts';
@@ -42,7 +41,7 @@ export const undoStep = z.discriminatedUnion('kind', [
   /** Remove a member that was added. */
   z.object({ kind: z.literal('takeOut'), member }),
   /** Stop the process running on a copy of a removed member's directory. */
-  z.object({ kind: z.literal(released.undoStep.stopRemovedMember), member }),
+  z.object({ kind: z.literal('stopRemovedMember'), member }),
   /** Stop the load clients. `member` is the first target. */
   z.object({ kind: z.literal('endLoad'), member }),
   /** Delete the znodes that the load clients created. */

@@ -1,7 +1,6 @@
 /** Takes a planned fault through injection, propagation to the members, expiry and undo. */
 import type { ApiError } from '#api/errors.ts';
 import type { FaultRecord } from '#api/faults/faults.ts';
-import { released } from '#base/released-names.ts';
 import { ok, type Result } from '#base/result.ts';
 import type { BackgroundTasks } from '#control/supervisor/background-tasks.ts';
 import type { NewEvent } from '#control/supervisor/event-history.ts';
@@ -161,7 +160,7 @@ export class FaultLifecycle {
       this.#emit(
         reason === undefined
           ? faultEvent('faultHealed', record)
-          : faultEvent(released.event.healFailed, record, { reason }),
+          : faultEvent('healFailed', record, { reason }),
       );
     }
     return stuck;
@@ -174,7 +173,7 @@ export class FaultLifecycle {
     const timers =
       endsAtMs === null ? [] : [after(endsAtMs - Date.now(), () => this.undo([handle], 'timedOut'))];
     const { fault } = request;
-    if (fault.kind === released.fault.ignoreFsync && fault.powerCutAfterMs !== null)
+    if (fault.kind === 'ignoreFsync' && fault.powerCutAfterMs !== null)
       timers.push(after(fault.powerCutAfterMs, () => this.#cutPower(handle)));
     this.#timers.set(handle.id, timers);
   }
@@ -204,7 +203,7 @@ export class FaultLifecycle {
 }
 
 /**
- * The simulated power failure that ends a `lieAboutSync` fault and loses the unsynced writes. Kills the members
+ * The simulated power failure that ends a `ignoreFsync` fault and loses the unsynced writes. Kills the members
  * that are still affected, then clears their disk fault through `propagate`.
  */
 async function cutPower(
@@ -223,13 +222,13 @@ async function cutPower(
     if (!outcome.ok) handle.log(faultsMessages.powerCutFailed({ reason: outcome.error.what }));
   handle.markRepaired(affected.map(({ id }) => id));
   await propagate();
-  if (fault.kind !== released.fault.ignoreFsync || fault.leave === 'down') return;
+  if (fault.kind !== 'ignoreFsync' || fault.stateAfter === 'down') return;
   await Promise.all(affected.map((member) => restartAfterInjection(handle, member)));
 }
 
 /** Events for faults. */
 function faultEvent(
-  kind: 'faultInjected' | 'faultHealed' | typeof released.event.healFailed,
+  kind: 'faultInjected' | 'faultHealed' | 'healFailed',
   { id, members, request }: FaultRecord,
   extraFacts: NewEvent['facts'] = {},
 ): NewEvent {

@@ -136,7 +136,7 @@ describe('healing all faults', () => {
       },
     };
     const supervisor = await ensembles.startHealthy({ spawn });
-    await inject(supervisor, { kind: 'misconfigure', what: 'ownAddress' }, { target: '2' });
+    await inject(supervisor, { kind: 'misconfigure', setting: 'ownAddress' }, { target: '2' });
     expect(kindOf(supervisor, 2)).toBe('up');
     refusals = 1;
     expect(await supervisor.faults.heal('f1')).toMatchObject({
@@ -148,7 +148,7 @@ describe('healing all faults', () => {
 
   it('cancels an injection in progress', async () => {
     const supervisor = await ensembles.startHealthy();
-    const request = faultRequest.parse({ fault: { kind: 'misuseMembership' }, target: '1' });
+    const request = faultRequest.parse({ fault: { kind: 'addInvalidMember' }, target: '1' });
     const injecting = supervisor.faults.inject(request);
     expect(await healAll(supervisor)).toMatchObject({ healed: ['f1'], stuck: [], failedProbes: [] });
     expect(await injecting).toMatchObject({ ok: true, value: { state: 'healed' } });
@@ -178,8 +178,8 @@ describe('a fault', () => {
 
   it('is healed independently of another fault of the same kind on the same member', async () => {
     const supervisor = await ensembles.startHealthy();
-    await inject(supervisor, { kind: 'misconfigure', what: 'ownAddress' }, { target: '2' });
-    await inject(supervisor, { kind: 'misconfigure', what: 'dataFolder' }, { target: '2' });
+    await inject(supervisor, { kind: 'misconfigure', setting: 'ownAddress' }, { target: '2' });
+    await inject(supervisor, { kind: 'misconfigure', setting: 'dataFolder' }, { target: '2' });
     const heal = async (id: string) => {
       expect(await supervisor.faults.heal(id)).toMatchObject({ ok: true, value: { healed: [id] } });
       return kindOf(supervisor, 2);
@@ -199,7 +199,7 @@ describe('a fault', () => {
   it('can be repaired on one member or on all without revealing its kind', async () => {
     const supervisor = await ensembles.startHealthy();
     await inject(supervisor, { kind: 'writeErrors' }, { target: '1,2' });
-    const repair = (member: number | null) => supervisor.faults.repair({ what: 'disk', member });
+    const repair = (member: number | null) => supervisor.faults.repair({ component: 'disk', member });
     expect(inEnglish(await repair(3))).toEqual({ ok: true, value: { mended: [] } });
     expect(inEnglish(await repair(1))).toEqual({ ok: true, value: { mended: ['disk of member 1'] } });
     expect(inEnglish(await repair(null))).toEqual({ ok: true, value: { mended: ['disk of member 2'] } });
@@ -209,9 +209,11 @@ describe('a fault', () => {
   it('starts a misconfigured member once its configuration is repaired', async () => {
     const supervisor = await ensembles.startHealthy();
     const processOf = () => supervisor.view().members[1]?.process.kind;
-    await inject(supervisor, { kind: 'misconfigure', what: 'dataFolder' }, { target: '2' });
+    await inject(supervisor, { kind: 'misconfigure', setting: 'dataFolder' }, { target: '2' });
     await eventually('member 2 fails to start', () => processOf() === 'crashed');
-    expect(inEnglish(await supervisor.faults.repair({ what: 'configuration', member: 2 }))).toMatchObject({
+    expect(
+      inEnglish(await supervisor.faults.repair({ component: 'configuration', member: 2 })),
+    ).toMatchObject({
       ok: true,
       value: { mended: ['configuration of member 2'] },
     });
@@ -241,7 +243,7 @@ describe('a fault', () => {
 describe('faults left by a killed supervisor', () => {
   it('are undone and reported before any member starts', async () => {
     const supervisor = await ensembles.startHealthy();
-    await inject(supervisor, { kind: 'deleteFiles', leave: 'down' }, { target: '3' });
+    await inject(supervisor, { kind: 'deleteFiles', stateAfter: 'down' }, { target: '3' });
     await inject(supervisor, { kind: 'pause' }, { target: '2' });
     // A copy of the live folder is equivalent to the state after `kill -9`.
     const folder = join(ensembles.folder(), 'left');

@@ -9,7 +9,6 @@ import type { ApiError } from '#api/errors.ts';
 import type { DirectedLink, FaultPlan, FaultSchedule, ScheduleView } from '#api/faults/fault-plans.ts';
 import { faultRefusal } from '#api/faults/fault-support.ts';
 import type { ComponentRepair, FaultRecord, FaultRequest, HealReport } from '#api/faults/faults.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { BackgroundTasks } from '#control/supervisor/background-tasks.ts';
 import { nextChangeOrPoll } from '#control/supervisor/environment.ts';
@@ -82,7 +81,7 @@ export class FaultService {
       backgroundTasks: this.#backgroundTasks,
       emit: (event) => {
         const record = this.#journal.get(String(event.facts['id']))?.record;
-        if (record !== undefined && event.kind !== released.event.healFailed)
+        if (record !== undefined && event.kind !== 'healFailed')
           options.faultChanged(record, this.#lifecycle.endingOf(record.id));
         this.#emitUnlessDrill(event);
       },
@@ -156,14 +155,14 @@ export class FaultService {
   #plan(input: Omit<PlanInput, 'nowMs'>): Result<FaultEntry, ApiError> {
     const { client, request } = input;
     const other = client && this.open.find(({ record }) => record.client?.session === client.session);
-    if (client && other && request.fault.kind === 'client' && request.fault.how !== 'expire')
+    if (client && other && request.fault.kind === 'client' && request.fault.mode !== 'expire')
       return fail(clientRecoveryErrors.alreadyTargeted({ id: other.record.id, client: client.name }));
     return planFault(this.#context, { ...input, nowMs: Date.now() });
   }
 
   /** The sessions that a `client` fault with this target would affect. */
   findClients(target: string): Promise<Result<readonly Client[], ApiError>> {
-    return findClients(this.#context, { fault: { kind: 'client', how: 'cut', path: '/' }, target });
+    return findClients(this.#context, { fault: { kind: 'client', mode: 'cut', path: '/' }, target });
   }
 
   /** Resolves once the fault is in effect. A failed injection is rolled back. Each selected session gets its own fault. */

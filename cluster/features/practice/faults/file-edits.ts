@@ -17,7 +17,6 @@ import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import { displayText } from '#api/display-text.ts';
 import { unreachable } from '#base/assert.ts';
-import { released } from '#base/released-names.ts';
 import { makeFolder } from '#control/supervisor/make-folder.ts';
 
 const byte = z.number().int().min(0).max(255);
@@ -49,7 +48,7 @@ export const plannedEdits = z.object({ edits: z.array(fileEdit), problem: displa
 
 /** The kind of damage to a Raft member's files. The exact location is chosen at random. */
 export const fileDamage = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal(released.fault.tornWrite) }),
+  z.object({ kind: z.literal('tornWrite') }),
   z.object({
     kind: z.literal('flipBits'),
     part: z.enum(['log', 'newestSnapshot', 'hardState', 'anywhere']),
@@ -57,7 +56,7 @@ export const fileDamage = z.discriminatedUnion('kind', [
     /** The highest known commit index. */
     committed: count,
   }),
-  z.object({ kind: z.literal('deleteFiles'), what: z.enum(['snapshots', 'newestLog']) }),
+  z.object({ kind: z.literal('deleteFiles'), files: z.enum(['snapshots', 'newestLog']) }),
 ]);
 
 export interface EditedFolder {

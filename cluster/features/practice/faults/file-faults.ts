@@ -1,7 +1,6 @@
 /** File faults: stops the member, damages or removes its files, and starts it again. */
 
 import type { Outcome } from '#api/errors.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok } from '#base/result.ts';
 import { invalidInput } from '#control/supervisor/failures.ts';
 import type { Member } from '#control/supervisor/member.ts';
@@ -21,7 +20,7 @@ export async function injectFileFault(
 ): Outcome<null> {
   const moved = handle.members.find((id) => context.engine.usesDataDirectory?.(context, id, fault) === false);
   if (moved !== undefined) return fail(invalidInput(zookeeperFaultsMessages.otherFolders({ id: moved })));
-  const mode = fault.kind === released.fault.tornWrite ? 'kill' : 'stop';
+  const mode = fault.kind === 'tornWrite' ? 'kill' : 'stop';
   const wereRunning: Member[] = [];
   const stopped = await forEachTarget(context, handle, async (member) => {
     const outcome = await terminateProcess(context, handle, { member, mode });
@@ -35,7 +34,7 @@ export async function injectFileFault(
     );
     if (!damaged.ok) return damaged;
   }
-  if (fault.leave === 'running')
+  if (fault.stateAfter === 'running')
     await Promise.all(wereRunning.map((member) => restartAfterInjection(handle, member)));
   return ok(null);
 }
@@ -63,7 +62,7 @@ async function planEdits(
   handle: FaultHandle,
   { member: { id, folders }, fault }: { readonly member: Member; readonly fault: FileFault },
 ): Outcome<FileEdit[]> {
-  if (fault.kind === 'deleteFiles' && fault.what === 'directory') return ok([{ kind: 'remove', file: '' }]);
+  if (fault.kind === 'deleteFiles' && fault.files === 'directory') return ok([{ kind: 'remove', file: '' }]);
   const seed = `${handle.entry.record.request.seed}/files ${id}`;
   const planned = await context.engine.planDamage(context, { folder: folders.data, fault, seed });
   if (!planned.ok) return planned;

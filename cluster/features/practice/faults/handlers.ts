@@ -1,6 +1,5 @@
 /** Command handlers for fault injection. */
 
-import { released } from '#base/released-names.ts';
 import { ok } from '#base/result.ts';
 import type { Handlers } from '#control/console-server/handlers.ts';
 import type { FaultService } from './fault-service.ts';
@@ -14,7 +13,7 @@ export function faultHandlers(faults: FaultService) {
     'fault.plan': async (request) => ok(await faults.plan(request)),
     'fault.cutLinks': ({ links }) => faults.cutLinks(links),
     'fault.heal': ({ id }) => faults.heal(id),
-    [released.command.componentRepair]: (request) => faults.repair(request),
+    'component.repair': (request) => faults.repair(request),
     'faultSchedule.start': async (schedule) => faults.startSchedule(schedule),
     'faultSchedule.stop': async () => ok(await faults.schedule.stop()),
     'faultSchedule.read': async () => ok(faults.schedule.view()),

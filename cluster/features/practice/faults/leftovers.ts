@@ -3,9 +3,7 @@
  * supervisor was killed.
  */
 
-import { standardFaultKind } from '#api/aliases.ts';
 import { unreachable } from '#base/assert.ts';
-import { released } from '#base/released-names.ts';
 import { memberFolders } from '#control/supervisor/data-folder.ts';
 import { terminateOrphan } from '#control/supervisor/process-record.ts';
 import { errorText, LocalizedError } from '#i18n/error.ts';
@@ -44,19 +42,14 @@ export async function clearLeftovers(
         handle.removeUndoSteps(step);
       } catch (failure) {
         const problem = errorText(failure);
-        lines.push(
-          faultsMessages.leftoverUndoFailed({ member: step.member, kind: standardFaultKind(kind), problem }),
-        );
+        lines.push(faultsMessages.leftoverUndoFailed({ member: step.member, kind, problem }));
       }
     }
     const isHealed = handle.entry.owed.length === 0;
     const state = isHealed ? 'healed' : 'stuck';
     const healedAtMs = isHealed ? Date.now() : null;
     handle.update({ mended: [...record.members], record: { ...handle.entry.record, state, healedAtMs } });
-    if (isHealed)
-      lines.push(
-        faultsMessages.leftoverHealed({ kind: standardFaultKind(kind), members: record.members.join(',') }),
-      );
+    if (isHealed) lines.push(faultsMessages.leftoverHealed({ kind, members: record.members.join(',') }));
   }
   return lines;
 }
@@ -92,9 +85,9 @@ async function undoOffline(
       return faultsMessages.configurationRestored;
     case 'permissions':
       return restorePermissions(context.ensembleStore.path, step);
-    case released.undoStep.stopRemovedMember:
+    case 'stopRemovedMember':
       if ((await terminateOrphan(handle.foldersOf(step.member).processFile)) === null)
-        return faultsMessages.zombieStopped;
+        return faultsMessages.removedMemberStopped;
       throw new LocalizedError(faultsMessages.processMayBeRunning);
     default:
       return unreachable(step);

@@ -25,7 +25,7 @@ async function clear(path: string, script: Script) {
   const server = await startScriptedServer({ script });
   scope.add(() => server.close());
   const journal = new FaultJournal(dataFolder);
-  const request = faultRequest.parse({ fault: { kind: 'load', how: 'watchStorm', path }, target: '1' });
+  const request = faultRequest.parse({ fault: { kind: 'load', mode: 'watchStorm', path }, target: '1' });
   const times = { injectedAtMs: 1, endsAtMs: null, healedAtMs: null };
   journal.update({
     record: { id: 'f1', request, members: [1], state: 'active', done: [], undo: [], ...times },

@@ -53,7 +53,7 @@ export class LoadFaults {
     const started = await startLoad(this.#host, { name: `load-${handle.id}`, load, servers, onSessions });
     if (!started.ok) return fail(faultsErrors.loadFailed({ problem: started.error }, { member }));
     this.#stopById.set(handle.id, started.value);
-    handle.log(faultsMessages.loadStarted({ clients: load.clients, pattern: termText(load.how), servers }));
+    handle.log(faultsMessages.loadStarted({ clients: load.clients, pattern: termText(load.mode), servers }));
     return ok(null);
   }
 

@@ -36,7 +36,7 @@ export async function addUnreachable(context: FaultContext, handle: FaultHandle)
   const joined = context.memberProcesses.get(id);
   return joined === null
     ? fail(faultsErrors.addFailed({ member: id }))
-    : misconfigure(context, handle, { member: joined, what: 'ownAddress' });
+    : misconfigure(context, handle, { member: joined, setting: 'ownAddress' });
 }
 
 /** Asks the leader to add existing members, which it is expected to reject. */

@@ -15,7 +15,7 @@ import { restartAfterInjection, terminateProcess } from './process-faults.ts';
 export async function misconfigure(
   context: FaultContext,
   handle: FaultHandle,
-  { member, what }: { readonly member: Member; readonly what: MisconfigurationKind },
+  { member, setting }: { readonly member: Member; readonly setting: MisconfigurationKind },
 ): Promise<Result<null, ApiError>> {
   const { id } = member;
   const [port] = (await planPorts([0])) ?? [];
@@ -24,8 +24,8 @@ export async function misconfigure(
   if (!recorded.ok) return recorded;
   const stopped = await terminateProcess(context, handle, { member, mode: 'stop' });
   if (!stopped.ok) return stopped;
-  context.memberProcesses.misconfigure(id, handle.id, { what, port });
-  handle.log(faultsMessages.misconfigured({ setting: termText(what) }), id);
+  context.memberProcesses.misconfigure(id, handle.id, { setting, port });
+  handle.log(faultsMessages.misconfigured({ setting: termText(setting) }), id);
   if (stopped.value === 'ended') await restartAfterInjection(handle, member);
   return ok(null);
 }

@@ -1,11 +1,9 @@
 /** Validates a fault request and selects its targets, without side effects. */
 
 import { randomInt } from 'node:crypto';
-import { standardFaultKind } from '#api/aliases.ts';
 import type { ApiError } from '#api/errors.ts';
 import { faultRefusal } from '#api/faults/fault-support.ts';
 import type { FaultRecord, FaultRequest, FaultTarget } from '#api/faults/faults.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { createSeededRandom, type SeededRandom } from '#base/seeded-random.ts';
 import { invalidInput } from '#control/supervisor/failures.ts';
@@ -38,7 +36,7 @@ export function planFault(
       invalidInput(
         faultsMessages.unsupportedPlatform({
           platform: process.platform,
-          kind: standardFaultKind(fault.kind),
+          kind: fault.kind,
           description: metadata.what,
         }),
       ),
@@ -52,9 +50,7 @@ export function planFault(
   const members = resolveTarget(client === undefined ? target : 'all', candidates, random.fork('target'));
   if (!members.ok)
     return fail(
-      fault.kind === released.fault.startRemovedMember
-        ? noArchive(candidates.members)
-        : invalidInput(members.error),
+      fault.kind === 'startRemovedMember' ? noArchive(candidates.members) : invalidInput(members.error),
     );
   const peers = peersOf(fault, candidates, random.fork('peers'));
   if (!peers.ok) return fail(invalidInput(peers.error));
@@ -87,7 +83,7 @@ export function planFault(
     affected.length > 0 &&
     !isInEffect(activeFaultOf(entry), candidates.members);
   return affectsNoLink
-    ? fail(invalidInput(faultsMessages.noLinksAffected({ target, kind: standardFaultKind(fault.kind) })))
+    ? fail(invalidInput(faultsMessages.noLinksAffected({ target, kind: fault.kind })))
     : ok(entry);
 }
 
@@ -95,7 +91,7 @@ function candidatesFor(
   { memberProcesses, ensembleStore, view }: FaultContext,
   kind: FaultRequest['fault']['kind'],
 ): TargetCandidates {
-  if (kind === released.fault.startRemovedMember) {
+  if (kind === 'startRemovedMember') {
     const members = [...archivedMembers(ensembleStore.path, ensembleStore.record).keys()].sort(
       (left, right) => left - right,
     );
@@ -104,7 +100,7 @@ function candidatesFor(
   const { members, leader } = view();
   return {
     members: members.map(({ id }) => id),
-    voters: members.filter(({ standing }) => standing === 'voter').map(({ id }) => id),
+    voters: members.filter(({ membership }) => membership === 'voter').map(({ id }) => id),
     running: memberProcesses.members
       .filter((member) => !member.isDown && !member.isSuspended)
       .map(({ id }) => id),

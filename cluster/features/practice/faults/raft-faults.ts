@@ -22,13 +22,16 @@ export const raftFaults: EngineFaults = {
     return offline.run(faultJobs.planDamage, { folder, damage, seed }, { timeoutMs: planTimeoutMs });
   },
   listWrites: logFiles,
-  misconfigure(context, handle, { member, fault: { what } }) {
+  misconfigure(context, handle, { member, fault: { setting } }) {
     assert(
-      what === 'peerAddresses' || what === 'ownAddress' || what === 'memberId' || what === 'dataFolder',
+      setting === 'peerAddresses' ||
+        setting === 'ownAddress' ||
+        setting === 'memberId' ||
+        setting === 'dataFolder',
       'unsupported misconfiguration',
-      { what },
+      { setting },
     );
-    return misconfigure(context, handle, { member, what });
+    return misconfigure(context, handle, { member, setting });
   },
   probeMember: diskAndClockProbes,
   verifyTimeoutMs: 8_000,

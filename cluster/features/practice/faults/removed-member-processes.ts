@@ -4,7 +4,6 @@ import { existsSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ApiError } from '#api/errors.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { embeddedLauncher } from '#control/supervisor/embedded-driver.ts';
 import type { EnsembleRecord, Tombstone } from '#control/supervisor/ensemble-file.ts';
@@ -57,10 +56,10 @@ export class RemovedMemberProcesses {
     const archives = archivedMembers(ensembleStore.path, ensembleStore.record);
     const archived = archives.get(id);
     if (archived === undefined) return fail(noArchive([...archives.keys()]));
-    const recorded = handle.addUndoStep({ kind: released.undoStep.stopRemovedMember, member: id });
+    const recorded = handle.addUndoStep({ kind: 'stopRemovedMember', member: id });
     if (!recorded.ok) return recorded;
     const folders = handle.foldersOf(id);
-    const ports = await planPorts([archived.place?.clientPort ?? 0, archived.place?.peerPort ?? 0]);
+    const ports = await planPorts([archived.endpoints?.clientPort ?? 0, archived.endpoints?.peerPort ?? 0]);
     const [clientPort, peerPort] = ports ?? [];
     if (clientPort === undefined || peerPort === undefined)
       return fail(startFailed(id, faultsMessages.noFreePort));
@@ -84,12 +83,12 @@ export class RemovedMemberProcesses {
       reconfigure: async () => ({
         kind: 'refused',
         error: 'reconfigInProgress',
-        reason: faultsMessages.zombieReconfigRejected,
+        reason: faultsMessages.removedMemberReconfigRejected,
       }),
     });
     this.#processes.set(keyOf(handle, id), member);
     const started = await member.start();
-    const what = faultsMessages.zombieStarted({ clientPort });
+    const what = faultsMessages.removedMemberStarted({ clientPort });
     handle.log(started.ok ? what : faultsMessages.startFailed({ reason: started.error.what }), id);
     return ok(null);
   }
@@ -122,7 +121,7 @@ function recordBeforeRemoval(
   const { settings } = record;
   return {
     ...record,
-    members: [...others, { id, ...ports, adminPort: 0, incarnation, standing: 'voter' }],
+    members: [...others, { id, ...ports, adminPort: 0, incarnation, membership: 'voter' }],
     removed: [],
     settings: { ...settings, clients: { ...settings.clients, tlsPortBase: null } },
   };
@@ -143,5 +142,5 @@ export function noArchive(members: readonly number[]): ApiError {
 }
 
 function startFailed(member: number, problem: DisplayText): ApiError {
-  return faultsErrors.zombieFailed({ member, problem }, { member });
+  return faultsErrors.removedMemberFailed({ member, problem }, { member });
 }

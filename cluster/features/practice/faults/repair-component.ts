@@ -5,7 +5,6 @@
 
 import type { ApiError } from '#api/errors.ts';
 import type { ComponentRepair } from '#api/faults/faults.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { MemberFaults } from '#engine/fault-injection/member-faults.ts';
 import { type DisplayText, termText } from '#i18n/message.ts';
@@ -21,7 +20,7 @@ import { startMember, undoStep } from './undo.ts';
 /** Each component's display name and its `MemberFaults` fields. */
 const components: Readonly<
   Record<
-    ComponentRepair['what'],
+    ComponentRepair['component'],
     { readonly name: DisplayText; readonly parts: readonly (keyof MemberFaults)[] }
   >
 > = {
@@ -31,7 +30,7 @@ const components: Readonly<
   clock: { name: termText('clock'), parts: ['clock'] },
   configuration: { name: termText('configuration'), parts: [] },
   load: { name: termText('load'), parts: [] },
-  [released.component.removedMembers]: { name: faultsMessages.strayProcess, parts: [] },
+  removedMembers: { name: faultsMessages.strayProcess, parts: [] },
 };
 
 interface Repair {
@@ -44,26 +43,26 @@ interface Repair {
 /** Returns the repaired components without revealing the faults. */
 export async function repairComponent(
   context: FaultContext,
-  { request: { what, member, client }, handles, propagate }: Repair,
+  { request: { component, member, client }, handles, propagate }: Repair,
 ): Promise<Result<{ readonly mended: DisplayText[] }, ApiError>> {
   const { memberProcesses } = context;
   const matching = handles
-    .filter(({ entry }) => metadataOf(entry).site === what)
+    .filter(({ entry }) => metadataOf(entry).site === component)
     .filter((handle) => client === undefined || context.loads.hasClient(handle, client));
   // A stray process can have the ID of a removed member.
   const all = new Set([
     ...memberProcesses.ids,
-    ...(what === released.component.removedMembers ? matching.flatMap(({ members }) => members) : []),
+    ...(component === 'removedMembers' ? matching.flatMap(({ members }) => members) : []),
   ]);
   if (member !== null && !all.has(member)) return fail(supervisorErrors.unknownMember({ member }));
   const ids = member === null ? [...all] : [member];
-  const { name, parts } = components[what];
+  const { name, parts } = components[component];
   const faultState = (id: number): string =>
     JSON.stringify(parts.map((part) => memberProcesses.faultsOf(id)[part]));
   const before = new Map(ids.map((id) => [id, faultState(id)]));
   const corrected = new Set<number>();
   for (const handle of matching) {
-    const outcome = await repairDirectly(context, handle, { what, ids });
+    const outcome = await repairDirectly(context, handle, { component, ids });
     if (!outcome.ok) return outcome;
     for (const id of outcome.value) corrected.add(id);
     handle.markRepaired(ids);
@@ -77,11 +76,11 @@ export async function repairComponent(
 async function repairDirectly(
   context: FaultContext,
   handle: FaultHandle,
-  { what, ids }: { readonly what: ComponentRepair['what']; readonly ids: readonly number[] },
+  { component, ids }: { readonly component: ComponentRepair['component']; readonly ids: readonly number[] },
 ): Promise<Result<readonly number[], ApiError>> {
-  if (what === 'configuration') return restoreConfigurations(context, handle, ids);
-  if (what === released.component.removedMembers) return stopRemovedMembers(context, handle, ids);
-  if (what !== 'load' || !handle.members.some((id) => ids.includes(id))) return ok([]);
+  if (component === 'configuration') return restoreConfigurations(context, handle, ids);
+  if (component === 'removedMembers') return stopRemovedMembers(context, handle, ids);
+  if (component !== 'load' || !handle.members.some((id) => ids.includes(id))) return ok([]);
   return ok((await stopLoad(context, handle)) ? handle.members : []);
 }
 
@@ -123,7 +122,7 @@ async function stopRemovedMembers(
   ids: readonly number[],
 ): Promise<Result<readonly number[], ApiError>> {
   const running = handle.entry.owed.filter(
-    ({ kind, member }) => kind === released.undoStep.stopRemovedMember && ids.includes(member),
+    ({ kind, member }) => kind === 'stopRemovedMember' && ids.includes(member),
   );
   for (const step of running) {
     await removedMembers.stop(handle, step.member);

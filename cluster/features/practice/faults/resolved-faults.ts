@@ -1,11 +1,10 @@
 /** Detects faults that ended without a heal command, for example because an operator restarted the member. */
 
 import { unreachable } from '#base/assert.ts';
-import { released } from '#base/released-names.ts';
 import { isInEffect } from '#engine/fault-injection/effective-faults.ts';
 import type { FaultContext } from './fault-context.ts';
 import { activeFaultOf, type FaultEntry, metadataOf, type UndoStep } from './fault-entry.ts';
-import { usesWrongConfiguration } from './zookeeper/configuration-file.ts';
+import { isMisconfigured } from './zookeeper/configuration-file.ts';
 import { hasReadOnlyDatabase } from './zookeeper/read-only-database.ts';
 
 type Dependencies = Pick<FaultContext, 'memberProcesses' | 'ensembleStore' | 'removedMembers'>;
@@ -32,7 +31,7 @@ function isStepObsolete(
   { memberProcesses, ensembleStore, removedMembers }: Dependencies,
   { fault, step }: { readonly fault: string; readonly step: UndoStep },
 ): boolean {
-  if (step.kind === released.undoStep.stopRemovedMember) return !removedMembers.isRunning(fault, step.member);
+  if (step.kind === 'stopRemovedMember') return !removedMembers.isRunning(fault, step.member);
   const member = memberProcesses.get(step.member);
   if (member === null) return !['endLoad', 'clearLoad'].includes(step.kind);
   const isUp = member.state.kind === 'up';
@@ -44,7 +43,7 @@ function isStepObsolete(
     case 'files':
       return isUp || ensembleStore.member(step.member)?.incarnation !== step.incarnation;
     case 'configurationFile':
-      return isUp && !usesWrongConfiguration(ensembleStore.path, { member, step });
+      return isUp && !isMisconfigured(ensembleStore.path, { member, step });
     case 'permissions':
       return isUp && !hasReadOnlyDatabase(ensembleStore.path, step.member);
     // A replacement starts with the correct configuration.

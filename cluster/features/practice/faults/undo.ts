@@ -4,7 +4,6 @@ import { readdirSync, rmdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ApiError } from '#api/errors.ts';
 import { unreachable } from '#base/assert.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { Member } from '#control/supervisor/member.ts';
 import type { MemberProcesses } from '#control/supervisor/member-processes.ts';
@@ -16,7 +15,7 @@ import type { StepOf, UndoStep } from './fault-entry.ts';
 import type { FaultHandle } from './fault-handle.ts';
 import { restoreFiles } from './restore-files.ts';
 import { clearStrayFolder } from './stray-folder.ts';
-import { revertFile, usesWrongConfiguration } from './zookeeper/configuration-file.ts';
+import { isMisconfigured, revertFile } from './zookeeper/configuration-file.ts';
 import { revertLaterEpochs } from './zookeeper/later-epochs.ts';
 import { restorePermissions } from './zookeeper/read-only-database.ts';
 
@@ -26,7 +25,7 @@ type UndoResult = Promise<Result<DisplayText | null, ApiError>>;
 /** Files are restored before members start. Steps that require a quorum run last. */
 const phases: readonly (readonly UndoStep['kind'][])[] = [
   ['resume', 'endLoad', 'permissions'],
-  [released.undoStep.stopRemovedMember, 'correct', 'configurationFile', 'files'],
+  ['stopRemovedMember', 'correct', 'configurationFile', 'files'],
   ['start'],
   ['takeOut', 'clearLoad'],
 ];
@@ -75,8 +74,10 @@ export function undoStep(context: FaultContext, handle: FaultHandle, step: UndoS
       return Promise.resolve(ok(restorePermissions(context.ensembleStore.path, step)));
     case 'takeOut':
       return removeAddedMember(context, step.member);
-    case released.undoStep.stopRemovedMember:
-      return context.removedMembers.stop(handle, step.member).then(() => ok(faultsMessages.zombieStopped));
+    case 'stopRemovedMember':
+      return context.removedMembers
+        .stop(handle, step.member)
+        .then(() => ok(faultsMessages.removedMemberStopped));
     case 'endLoad':
       return context.loads
         .stop(handle)
@@ -153,7 +154,7 @@ async function restoreConfigurationFile(
 ): UndoResult {
   const member = memberProcesses.get(step.member);
   if (member === null) return ok(null);
-  const isWrong = usesWrongConfiguration(ensembleStore.path, { member, step });
+  const isWrong = isMisconfigured(ensembleStore.path, { member, step });
   const isReverted = revertFile(ensembleStore.path, step);
   if (isWrong && !member.isDown) await stopForRestart(handle, member);
   if (isReverted && member.isDown) revertLaterEpochs(ensembleStore.path, step);

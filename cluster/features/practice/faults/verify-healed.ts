@@ -59,7 +59,7 @@ async function runProbes(
 ): Promise<readonly HealProbe[]> {
   const processes = memberProcesses.members.map((member) => processProbe(member, journal, crashes));
   const { members, health } = view();
-  const up = members.filter(({ process, standing }) => process.kind === 'up' && standing !== 'lost');
+  const up = members.filter(({ process, membership }) => process.kind === 'up' && membership !== 'lost');
   const diverged = health.reasons.flatMap((reason) => (reason.kind === 'diverged' ? [reason.member] : []));
   const stores = up.flatMap((member) =>
     storeProbe(member, { isDiverged: diverged.includes(member.id), before: before.get(member.id) ?? 0 }),

@@ -30,7 +30,7 @@ it.each([-3_600_000, 3_600_000])(
     };
     expect([1_000, 1_200].map(healthAfter)).toEqual([[], []]);
     expect(healthAfter(4_000)).toMatchObject([
-      { kind: 'memberSilent', member: 2, silentMs: 3_100, sinceMs: 9_004_000 + shiftMs },
+      { kind: 'memberUnresponsive', member: 2, silentMs: 3_100, sinceMs: 9_004_000 + shiftMs },
     ]);
   },
 );

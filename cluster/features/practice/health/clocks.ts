@@ -3,7 +3,6 @@
  * largest recent offset, which belongs to the fastest report.
  */
 
-import { released } from '#base/released-names.ts';
 import type { HealthRule } from './rule.ts';
 
 const offsetMinMs = 1_000;
@@ -34,6 +33,6 @@ export const clockSkewRule: HealthRule<Samples> = {
       // Clear the finding as soon as the clock is corrected.
       const isSkewedNow = Math.abs(recent.at(-1)?.offsetMs ?? 0) >= offsetMinMs;
       const isSkewed = recent.length >= samplesMin && isSkewedNow && Math.abs(offsetMs) >= offsetMinMs;
-      return isSkewed ? [{ kind: released.finding.clockSkew, member: id, offsetMs }] : [];
+      return isSkewed ? [{ kind: 'clockSkew', member: id, offsetMs }] : [];
     }),
 };

@@ -82,7 +82,7 @@ export function currentLeader(
 
 /** During bootstrap no member is a voter yet, so all members count. */
 function votersAmong(members: readonly MemberView[]): readonly number[] {
-  const voters = members.filter(({ standing }) => standing === 'voter');
+  const voters = members.filter(({ membership }) => membership === 'voter');
   return (voters.length > 0 ? voters : members).map(({ id }) => id);
 }
 

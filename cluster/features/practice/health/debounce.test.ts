@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { HealthReason } from '#api/findings/health.ts';
 import { reportedFindings, type TrackedFindings, trackFindings } from './debounce.ts';
 
-const down: HealthReason = { kind: 'memberDown', member: 2, state: 'stopped', words: null };
+const down: HealthReason = { kind: 'memberDown', member: 2, state: 'stopped', lastOutput: null };
 const slow = (fsyncP99Ms: number): HealthReason => ({ kind: 'slowDisk', member: 2, fsyncP99Ms, othersMs: 1 });
 
 /** The findings reported after each sample. */

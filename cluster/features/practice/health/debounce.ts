@@ -2,7 +2,6 @@
 
 import { reasonKey } from '#api/findings/findings.ts';
 import type { Finding, HealthReason } from '#api/findings/health.ts';
-import { released } from '#base/released-names.ts';
 
 interface Delays {
   /** How long the finding must persist before it is reported. */
@@ -17,7 +16,7 @@ const noDelays: Delays = { onsetMs: 0, clearMs: 0 };
 const delaysByKind: Partial<Record<HealthReason['kind'], Delays>> = {
   // The two ends of a link time out at slightly different times.
   linkCut: { onsetMs: 600, clearMs: 0 },
-  [released.finding.linkDown]: { onsetMs: 600, clearMs: 0 },
+  linkDown: { onsetMs: 600, clearMs: 0 },
   partitioned: { onsetMs: 600, clearMs: 0 },
   // A third member's digest may still arrive.
   diverged: { onsetMs: 600, clearMs: 0 },
@@ -26,12 +25,12 @@ const delaysByKind: Partial<Record<HealthReason['kind'], Delays>> = {
   linkLossy: { onsetMs: 0, clearMs: 2_000 },
   slowDisk: { onsetMs: 2_000, clearMs: 3_000 },
   starved: { onsetMs: 2_000, clearMs: 2_000 },
-  [released.finding.clockSkew]: { onsetMs: 1_000, clearMs: 0 },
+  clockSkew: { onsetMs: 1_000, clearMs: 0 },
   // Overload tends to come in waves.
   overload: { onsetMs: 2_000, clearMs: 10_000 },
   // These are normal between the steps of a membership change, or between consecutive changes.
   evenVoters: { onsetMs: 60_000, clearMs: 0 },
-  [released.finding.learnerNotPromoted]: { onsetMs: 60_000, clearMs: 0 },
+  learnerNotPromoted: { onsetMs: 60_000, clearMs: 0 },
   // A server needs a moment to find the leader and synchronize.
   memberNotServing: { onsetMs: 3_000, clearMs: 0 },
   voterUnknown: { onsetMs: 1_000, clearMs: 0 },

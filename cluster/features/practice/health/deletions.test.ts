@@ -20,7 +20,7 @@ describe('mass deletion rule', () => {
   it('reports a deleted subtree until it is restored', () => {
     const deleted = (afterMs: number) => [leaderWith(afterMs < 2_000 ? 100 : 60), follows];
     expect(runHealthRule(massDeletionRule, 60_000, deleted)).toEqual([
-      { kind: 'znodesGone', before: 100, left: 60 },
+      { kind: 'znodesDeleted', before: 100, left: 60 },
     ]);
     const restored = (afterMs: number) => [
       leaderWith(afterMs < 2_000 ? 100 : Math.min(100, 60 + afterMs / 1_000)),
@@ -36,7 +36,7 @@ describe('mass deletion rule', () => {
       return [leaderWith(znodes + afterMs / 200, { parents }), follows];
     };
     expect(runHealthRule(massDeletionRule, 60_000, growing)).toMatchObject([
-      { kind: 'znodesGone', before: 309 },
+      { kind: 'znodesDeleted', before: 309 },
     ]);
   });
 
@@ -63,7 +63,7 @@ describe('mass deletion rule', () => {
       return sample(40, 4_000);
     };
     expect(cleared(true)).toEqual([]);
-    expect(cleared(false)).toEqual([{ kind: 'znodesGone', before: 500, left: 40 }]);
+    expect(cleared(false)).toEqual([{ kind: 'znodesDeleted', before: 500, left: 40 }]);
   });
 
   it('ignores a leader that has not applied all entries yet', () => {

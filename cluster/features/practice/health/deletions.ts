@@ -3,7 +3,6 @@
  * deletes many znodes, so the number of parent znodes must drop as well.
  */
 
-import { released } from '#base/released-names.ts';
 import type { HealthRule } from './rule.ts';
 
 /** One client needs several seconds to delete a large subtree. */
@@ -50,9 +49,7 @@ export const massDeletionRule: HealthRule<State> = {
     return { recent, lost: updateDeletion(before.lost, now) ?? detectDeletion(recent, now), clearingMs };
   },
   reasons: ({ leader }, { lost }) =>
-    leader === null || lost === null
-      ? []
-      : [{ kind: released.finding.znodesDeleted, before: lost.znodes, left: lost.left }],
+    leader === null || lost === null ? [] : [{ kind: 'znodesDeleted', before: lost.znodes, left: lost.left }],
 };
 
 /** The parent count must recover too: unrelated writes add znodes, but rarely parents. */

@@ -43,7 +43,7 @@ function slowDisk(
   member: ReportingMember,
   { context, waitedMs }: { readonly context: HealthContext; readonly waitedMs: number },
 ): readonly HealthReason[] {
-  // A full or failing disk is reported as `diskTrouble`.
+  // A full or failing disk is reported as `diskError`.
   if (member.report.disk.kind !== 'ok') return [];
   const medianMs = medianFsyncMs(member) ?? 0;
   const typicalMs = Math.max(medianMs, waitedMs);

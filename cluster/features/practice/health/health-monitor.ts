@@ -10,7 +10,6 @@ import {
   runbookPageOf,
 } from '#api/findings/findings.ts';
 import type { Health } from '#api/findings/health.ts';
-import { released } from '#base/released-names.ts';
 import type { NewEvent } from '#control/supervisor/event-history.ts';
 import { buildHealthContext, type HealthContext, type ObservedState } from './context.ts';
 import { reportedFindings, type TrackedFindings, trackFindings } from './debounce.ts';
@@ -119,12 +118,12 @@ export class HealthMonitor {
       .map((reason): NewEvent => {
         const [member = null, ...others] = membersOf(reason);
         const facts = {
-          trouble: reason.kind,
+          finding: reason.kind,
           reason: findingText(reason, this.#engine),
           page: runbookPageOf(reason, this.#engine),
         };
         const subject = others.length === 0 ? member : null;
-        return { kind: released.event.alertRaised, level: 'warn', member: subject, facts, finding: reason };
+        return { kind: 'alertRaised', level: 'warn', member: subject, facts, finding: reason };
       });
     return [...this.#levelEvents(health, elapsedMs), ...findingEvents];
   }

@@ -43,7 +43,7 @@ describe('link rule', () => {
   });
 
   it('reports a dead link if both ends still reach a third member', () => {
-    expect(linkFindings(3, ['3<1', '1<3'])).toEqual([{ kind: 'linkDead', members: [1, 3], silentMs: 3_000 }]);
+    expect(linkFindings(3, ['3<1', '1<3'])).toEqual([{ kind: 'linkDown', members: [1, 3], silentMs: 3_000 }]);
   });
 
   it('reports a partition if groups are fully disconnected', () => {

@@ -4,7 +4,6 @@
  * partition.
  */
 import type { HealthReason } from '#api/findings/health.ts';
-import { released } from '#base/released-names.ts';
 import type { HealthContext, ReportingMember } from './context.ts';
 import { statelessRule } from './rule.ts';
 
@@ -96,9 +95,7 @@ function neighbours(id: number, pairs: readonly Pair[]): readonly number[] {
 
 function brokenLink({ a, b, silentAtA, silentAtB }: Pair): readonly HealthReason[] {
   if (silentAtA !== null && silentAtB !== null)
-    return [
-      { kind: released.finding.linkDown, members: [a.id, b.id], silentMs: Math.max(silentAtA, silentAtB) },
-    ];
+    return [{ kind: 'linkDown', members: [a.id, b.id], silentMs: Math.max(silentAtA, silentAtB) }];
   if (silentAtB !== null) return [{ kind: 'linkCut', from: a.id, to: b.id, silentMs: silentAtB }];
   return silentAtA === null ? [] : [{ kind: 'linkCut', from: b.id, to: a.id, silentMs: silentAtA }];
 }

@@ -12,10 +12,10 @@ import { HealthMonitor } from './health-monitor.ts';
 
 /** Member 1 is the leader. A null report means that the member is stopped. */
 function ensembleOf(
-  ...members: readonly (readonly [standing: MembershipStatus, report?: Partial<MemberReport> | null])[]
+  ...members: readonly (readonly [membership: MembershipStatus, report?: Partial<MemberReport> | null])[]
 ): readonly SampleMember[] {
-  return members.map(([standing, report = {}], index) => ({
-    standing,
+  return members.map(([membership, report = {}], index) => ({
+    membership,
     ...(report === null ? { process: { kind: 'stopped' } } : {}),
     report: report === null ? null : { ...(index === 0 ? { role: 'leader' } : {}), ...report },
   }));
@@ -66,7 +66,7 @@ describe('health by membership status', () => {
   });
 
   it('ignores a joining member', () => {
-    expect(evaluate(ensembleOf(['voter'], ['making', null]))).toMatchObject({
+    expect(evaluate(ensembleOf(['voter'], ['creating', null]))).toMatchObject({
       level: 'healthy',
       reasons: [],
     });
@@ -83,7 +83,7 @@ describe('health by membership status', () => {
       working: 2,
       reasons: [
         { kind: 'memberFenced', member: 3, reason: 'it differed at entry 7' },
-        { kind: 'diskTrouble', member: 2, disk: 'full' },
+        { kind: 'diskError', member: 2, disk: 'full' },
         { kind: 'memberRepairing', member: 2 },
       ],
     });

@@ -1,6 +1,5 @@
 /** Health rules for membership problems and for removed members that are still running. */
 import type { HealthReason } from '#api/findings/health.ts';
-import { released } from '#base/released-names.ts';
 import type { HealthContext } from './context.ts';
 import { type HealthRule, statelessRule } from './rule.ts';
 
@@ -17,8 +16,8 @@ export const membershipRule = statelessRule((context) => {
     reasons.push({ kind: 'restartPending', member, settings: [...settings] });
   if (changing !== null || unfinished !== null) return reasons;
   if (voters.size % 2 === 0) reasons.push({ kind: 'evenVoters', voters: voters.size });
-  for (const { id, standing } of members)
-    if (standing === 'learner') reasons.push({ kind: released.finding.learnerNotPromoted, member: id });
+  for (const { id, membership } of members)
+    if (membership === 'learner') reasons.push({ kind: 'learnerNotPromoted', member: id });
   return reasons;
 });
 
@@ -42,7 +41,7 @@ export const removedMemberRule: HealthRule<ChangeTimes> = {
       }
     }
     return [...heardBy].map(([member, peers]) => ({
-      kind: released.finding.removedMemberRunning,
+      kind: 'removedMemberRunning',
       member,
       heardBy: peers,
     }));

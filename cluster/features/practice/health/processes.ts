@@ -1,7 +1,6 @@
 /** Health rule for members that are down, paused, unresponsive, crash-looping or have an unusable directory. */
 import type { MemberView, ProcessState } from '#api/ensemble/ensemble.ts';
 import type { HealthReason } from '#api/findings/health.ts';
-import { released } from '#base/released-names.ts';
 import type { HealthContext } from './context.ts';
 import type { HealthRule } from './rule.ts';
 
@@ -18,7 +17,7 @@ const directoryProblems = new Map<string, Extract<HealthReason, { kind: 'directo
   ['corrupt', 'damaged'],
   ['foreign', 'foreign'],
   ['olderCopy', 'outdated'],
-  [released.exitReason.removedMember, 'givenUp'],
+  ['removedMember', 'givenUp'],
 ]);
 
 interface ProcessHistory {
@@ -62,17 +61,17 @@ function reasonOf(
   { nowMs, missingDirectories, misplacedDirectories, changing, reportTimeoutMs, leader }: HealthContext,
   history: ProcessHistory | undefined,
 ): readonly HealthReason[] {
-  const { id, process, reportedAtMs, standing } = member;
-  if (standing === 'lost') return [{ kind: 'memberLost', member: id }];
+  const { id, process, reportedAtMs, membership } = member;
+  if (membership === 'lost') return [{ kind: 'memberLost', member: id }];
   if (missingDirectories.includes(id) && id !== changing) {
-    const words = process.kind === 'crashed' ? process.reason : null;
+    const lastOutput = process.kind === 'crashed' ? process.reason : null;
     const configured = misplacedDirectories.get(id);
     return configured === undefined
-      ? [{ kind: 'directoryRefused', member: id, problem: 'missing', words }]
-      : [{ kind: 'directoryRefused', member: id, problem: 'elsewhere', words, configured }];
+      ? [{ kind: 'directoryRefused', member: id, problem: 'missing', lastOutput }]
+      : [{ kind: 'directoryRefused', member: id, problem: 'elsewhere', lastOutput, configured }];
   }
   // A joining member does not affect quorum and may not have started yet.
-  const isJoining = standing === released.memberState.creating || standing === 'joining';
+  const isJoining = membership === 'creating' || membership === 'joining';
   if (isJoining && (process.kind === 'stopped' || process.kind === 'starting')) return [];
   switch (process.kind) {
     case 'paused':
@@ -83,7 +82,7 @@ function reasonOf(
       const role = leader?.id === id ? { isLeader: true } : { wasLeader: true };
       return [
         {
-          kind: released.finding.memberUnresponsive,
+          kind: 'memberUnresponsive',
           member: id,
           silentMs,
           ...(member.report?.role === 'leader' && role),
@@ -93,19 +92,19 @@ function reasonOf(
     case 'crashed':
       return [crashFinding(id, process, history?.crashesMs ?? [])];
     default:
-      return [{ kind: 'memberDown', member: id, state: process.kind, words: null }];
+      return [{ kind: 'memberDown', member: id, state: process.kind, lastOutput: null }];
   }
 }
 
 function crashFinding(
   member: number,
-  { code, killed, reason: words }: Extract<ProcessState, { kind: 'crashed' }>,
+  { code, killed, reason: lastOutput }: Extract<ProcessState, { kind: 'crashed' }>,
   crashesMs: readonly number[],
 ): HealthReason {
   const problem = directoryProblems.get(code ?? '');
-  if (problem !== undefined) return { kind: 'directoryRefused', member, problem, words };
+  if (problem !== undefined) return { kind: 'directoryRefused', member, problem, lastOutput };
   if (killed || crashesMs.length < loopCrashesMin)
-    return { kind: 'memberDown', member, state: 'crashed', words };
+    return { kind: 'memberDown', member, state: 'crashed', lastOutput };
   const withinMs = (crashesMs.at(-1) ?? 0) - (crashesMs[0] ?? 0);
-  return { kind: 'crashLoop', member, crashes: crashesMs.length, withinMs, words };
+  return { kind: 'crashLoop', member, crashes: crashesMs.length, withinMs, lastOutput };
 }

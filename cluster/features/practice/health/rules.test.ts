@@ -69,7 +69,7 @@ describe('clock skew rule', () => {
   it('takes the offset from the fastest report', () => {
     const latency = (afterMs: number) => (afterMs % 1_000 === 0 ? 0 : 700);
     const [ahead] = runHealthRule(clockSkewRule, 4_000, clock(3_600_000, latency));
-    expect(ahead).toEqual({ kind: 'clockOff', member: 2, offsetMs: 3_600_000 });
+    expect(ahead).toEqual({ kind: 'clockSkew', member: 2, offsetMs: 3_600_000 });
     expect(runHealthRule(clockSkewRule, 4_000, clock(-5_000, latency))).toMatchObject([{ offsetMs: -5_000 }]);
   });
 
@@ -161,10 +161,10 @@ describe('process rules', () => {
       afterMs % 1_000 < 600 ? follows : crashedWith('defect', 'Why.'),
     ];
     expect(runHealthRule(processRule, 1_800, membersAt)).toMatchObject([
-      { kind: 'memberDown', state: 'crashed', words: 'Why.' },
+      { kind: 'memberDown', state: 'crashed', lastOutput: 'Why.' },
     ]);
     expect(runHealthRule(processRule, 2_800, membersAt)).toEqual([
-      { kind: 'crashLoop', member: 2, crashes: 3, withinMs: 2_000, words: 'Why.' },
+      { kind: 'crashLoop', member: 2, crashes: 3, withinMs: 2_000, lastOutput: 'Why.' },
     ]);
   });
 
@@ -175,10 +175,10 @@ describe('process rules', () => {
     ];
     expect(runHealthRule(processRule, 5_200, silentSince(5_000))).toEqual([]);
     expect(runHealthRule(processRule, 9_000, silentSince(5_000))).toMatchObject([
-      { kind: 'memberSilent', member: 2 },
+      { kind: 'memberUnresponsive', member: 2 },
     ]);
     expect(runHealthRule(processRule, 5_200, silentSince(0))).toMatchObject([
-      { kind: 'memberSilent', member: 2 },
+      { kind: 'memberUnresponsive', member: 2 },
     ]);
   });
 
@@ -201,7 +201,7 @@ describe('process rules', () => {
     ['olderCopy', 'outdated'],
   ])('map the error code %s to the directory problem %s', (code, problem) => {
     expect(runHealthRule(processRule, 0, () => [leads, crashedWith(code, 'Why.')])).toEqual([
-      { kind: 'directoryRefused', member: 2, problem, words: 'Why.' },
+      { kind: 'directoryRefused', member: 2, problem, lastOutput: 'Why.' },
     ]);
   });
 
@@ -273,7 +273,7 @@ describe('removed member rule', () => {
 
   it('reports a removed member that contacts the ensemble', () => {
     expect(runHealthRule(removedMemberRule, 0, membersAt)).toEqual([
-      { kind: 'removedKnocks', member: 3, heardBy: [2] },
+      { kind: 'removedMemberRunning', member: 3, heardBy: [2] },
     ]);
   });
 

@@ -1,6 +1,5 @@
 /** Health rule for problems that members report about themselves. */
 import type { HealthReason } from '#api/findings/health.ts';
-import { released } from '#base/released-names.ts';
 import type { ReportingMember } from './context.ts';
 import { statelessRule } from './rule.ts';
 
@@ -11,7 +10,6 @@ function reportedProblems({ id, report }: ReportingMember): readonly HealthReaso
   if (report.fenced !== null) reasons.push({ kind: 'memberFenced', member: id, reason: report.fenced });
   if (report.repairing) reasons.push({ kind: 'memberRepairing', member: id });
   const { kind: disk } = report.disk;
-  if (disk === 'full' || disk === 'failing')
-    reasons.push({ kind: released.finding.diskError, member: id, disk });
+  if (disk === 'full' || disk === 'failing') reasons.push({ kind: 'diskError', member: id, disk });
   return reasons;
 }

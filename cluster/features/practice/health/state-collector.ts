@@ -82,7 +82,7 @@ export class StateCollector {
   #checkDirectories(members: readonly MemberView[], nowMs: number): Directories {
     if (nowMs - this.#directoriesMs < directoriesPeriodMs) return this.#directories;
     this.#directoriesMs = nowMs;
-    const joined = members.filter(({ standing }) => standing === 'voter' || standing === 'learner');
+    const joined = members.filter(({ membership }) => membership === 'voter' || membership === 'learner');
     const { driver } = this.#sources.memberProcesses;
     const missingDirectories = joined.map(({ id }) => id).filter((id) => driver.isDirectoryMissing(id));
     const misplaced = missingDirectories.flatMap((id) => {

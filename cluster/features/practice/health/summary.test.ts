@@ -57,7 +57,7 @@ const table: readonly {
     level: 'noQuorum',
     working: 1,
     tolerance: 0,
-    reasons: [{ kind: 'noQuorum', unresponsive: 1 }, { kind: 'memberDown' }, { kind: 'memberSilent' }],
+    reasons: [{ kind: 'noQuorum', unresponsive: 1 }, { kind: 'memberDown' }, { kind: 'memberUnresponsive' }],
   },
   {
     name: 'a follower is stopped',
@@ -127,7 +127,7 @@ const table: readonly {
     level: 'degraded',
     working: 2,
     tolerance: 0,
-    reasons: [{ kind: 'memberSilent', member: 3, silentMs: 1_600 }],
+    reasons: [{ kind: 'memberUnresponsive', member: 3, silentMs: 1_600 }],
   },
   {
     name: 'a member reported exactly at the timeout',

@@ -7,7 +7,6 @@ import { compareBySeverity, findingImpact } from '#api/findings/findings.ts';
 import type { Finding, Health, HealthReason } from '#api/findings/health.ts';
 import { hasSilentLeader, toleranceOf } from '#api/findings/tolerance.ts';
 import { majorityOf } from '#base/majority.ts';
-import { released } from '#base/released-names.ts';
 import { type HealthContext, withLatestMembership } from './context.ts';
 
 export interface HealthSummary extends Omit<Health, 'sinceMs' | 'reasons'> {
@@ -52,7 +51,7 @@ export function summarizeHealth(
       hasLeader: leader !== null && (isConfirmed || working >= needed),
     });
   const unresponsive = findings.filter(
-    (it) => it.kind === released.finding.memberUnresponsive && voters.has(it.member),
+    (it) => it.kind === 'memberUnresponsive' && voters.has(it.member),
   ).length;
   const isUnknown = outage?.kind === 'noQuorum' && unresponsive > 0 && working + unresponsive >= needed;
   return {

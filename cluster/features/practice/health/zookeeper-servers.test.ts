@@ -73,7 +73,7 @@ describe('a leader that misses its reports', () => {
     const silent = [late(leads), follows, follows];
     expect(run(all, silent).health).toMatchObject({
       level: 'degraded',
-      reasons: [{ kind: 'memberSilent', member: 1, isLeader: true }],
+      reasons: [{ kind: 'memberUnresponsive', member: 1, isLeader: true }],
     });
     expect(run(all, silent, all).leaderEvents).toEqual([]);
   });

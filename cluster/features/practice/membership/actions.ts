@@ -209,7 +209,7 @@ function validateTransfer(to: number | null, view: EnsembleView): ApiError[] {
 function validateCampaign(member: number, { members, leader }: EnsembleView): ApiError[] {
   const candidate = members.find(({ id }) => id === member);
   if (candidate === undefined) return [supervisorErrors.unknownMember({ member })];
-  const { process, standing: status, report } = candidate;
+  const { process, membership: status, report } = candidate;
   if (process.kind !== 'up') return [notRunning(member, process.kind)];
   if (leader === member) return [refusedByMember({ asked: member, about: member }, 'alreadyLeader')];
   if (status !== 'voter') return [refusedByMember({ asked: member, about: member }, 'notVoter')];

@@ -5,7 +5,6 @@
 
 import type { MemberView } from '#api/ensemble/ensemble.ts';
 import type { ApiError } from '#api/errors.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { clearUnfinishedMember } from '#control/supervisor/data-folder.ts';
 import type { ChangeRecord } from '#control/supervisor/ensemble-file.ts';
@@ -35,7 +34,7 @@ export async function createDirectory(environment: ChangeEnvironment, change: Ch
   const recorded = await recordMember(ensembleStore, change);
   if (!recorded.ok) return recorded;
   const process = memberProcesses.get(member) ?? memberProcesses.register(member);
-  if (ensembleStore.member(member)?.standing === released.memberState.creating) {
+  if (ensembleStore.member(member)?.membership === 'creating') {
     clearUnfinishedMember(ensembleStore.path, ensembleStore.record, member);
     memberProcesses.allowDirectoryCreation(member);
   }
@@ -52,16 +51,17 @@ export async function createDirectory(environment: ChangeEnvironment, change: Ch
  * ZooKeeper's `reconfig` adds an observer even if it is not running. Muster does the same once the directory
  * exists; a member that cannot start, for example because its port is in use, is shown as crashed.
  */
-function mayJoinWhileDown(ensembleStore: EnsembleStore, { member, place, promote }: ChangeRecord): boolean {
-  return (
-    place !== null && !promote && ensembleStore.member(member)?.standing !== released.memberState.creating
-  );
+function mayJoinWhileDown(
+  ensembleStore: EnsembleStore,
+  { member, endpoints, promote }: ChangeRecord,
+): boolean {
+  return endpoints !== null && !promote && ensembleStore.member(member)?.membership !== 'creating';
 }
 
 /** Ports and incarnation are durable before anything uses them. */
 async function recordMember(
   ensembleStore: EnsembleStore,
-  { member, newIncarnation, place: requested }: ChangeRecord,
+  { member, newIncarnation, endpoints: requested }: ChangeRecord,
 ): Outcome {
   const { members, clientPortBase } = ensembleStore.record;
   if (ensembleStore.member(member) !== null) return ok(null);
@@ -86,7 +86,7 @@ async function recordMember(
     peerPort,
     adminPort,
     incarnation: newIncarnation,
-    standing: released.memberState.creating,
+    membership: 'creating',
     ...(requested?.announced === undefined ? {} : { announced: requested.announced }),
   } as const;
   const sorted = [...members, entry].sort((left, right) => left.id - right.id);

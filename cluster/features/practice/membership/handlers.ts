@@ -1,6 +1,5 @@
 /** Command handlers for membership changes. */
 
-import { released } from '#base/released-names.ts';
 import type { Handlers } from '#control/console-server/handlers.ts';
 import type { MembershipService } from './membership-service.ts';
 
@@ -9,8 +8,8 @@ export function membershipHandlers(
 ) {
   return {
     'change.plan': async ({ change }) => changes.plan(change),
-    [released.command.changeStart]: ({ change }) => changes.beginSoon(change),
+    'change.start': ({ change }) => changes.beginSoon(change),
     'change.continue': async () => changes.resume(),
-    [released.command.changeAbort]: async () => changes.abandon(),
+    'change.abort': async () => changes.abandon(),
   } satisfies Handlers;
 }

@@ -23,7 +23,7 @@ function recordOf(...initial: readonly MembershipStatus[]): EnsembleRecord {
       peerPort: index + 101,
       adminPort: 0,
       incarnation: index + 10,
-      standing: status,
+      membership: status,
     })),
     removed: [],
     recoveredTerm: 0,
@@ -41,7 +41,7 @@ const leaderView = (membership: Partial<MembershipView>, settled = true) => ({
 });
 
 const statusesAfter = (record: EnsembleRecord, reported: ReturnType<typeof leaderView>) =>
-  reconcileMemberStatuses(record, reported, nowMs)?.members.map(({ standing: status }) => status) ?? null;
+  reconcileMemberStatuses(record, reported, nowMs)?.members.map(({ membership: status }) => status) ?? null;
 
 describe('membership status reconciliation', () => {
   it('returns null if nothing changed', () => {
@@ -68,12 +68,12 @@ describe('membership status reconciliation', () => {
   it('adds a tombstone for a removed member', () => {
     const reported = leaderView({ voters: identities(1), removed: identities(2) });
     expect(reconcileMemberStatuses(recordOf('voter', 'voter'), reported, nowMs)).toMatchObject({
-      members: [{ standing: 'voter' }, { standing: 'lost' }],
+      members: [{ membership: 'voter' }, { membership: 'lost' }],
       removed: [{ member: 2, incarnation: 11, why: 'removed', atMs: nowMs, archive: null }],
     });
   });
 
   it('ignores a member whose directory is being created', () => {
-    expect(statusesAfter(recordOf('voter', 'making'), leaderView({ voters: identities(1, 2) }))).toBeNull();
+    expect(statusesAfter(recordOf('voter', 'creating'), leaderView({ voters: identities(1, 2) }))).toBeNull();
   });
 });

@@ -1,7 +1,6 @@
 /** Reconciles each member's recorded status (`standing`) with the committed membership. */
 import type { MembershipStatus } from '#api/ensemble/membership.ts';
 import { removedMembersMax } from '#base/membership.ts';
-import { released } from '#base/released-names.ts';
 import type { EnsembleRecord, MemberRecord, Tombstone } from '#control/supervisor/ensemble-file.ts';
 import { includesIdentity, type LeaderView } from './leader-view.ts';
 
@@ -17,23 +16,22 @@ export function reconcileMemberStatuses(
   const tombstones: Tombstone[] = [];
   const members = record.members.map((member) => {
     const status = statusOf(member);
-    if (status === member.standing) return member;
+    if (status === member.membership) return member;
     if (status === 'lost') {
       if (member.id === changing) return member;
       const { id, incarnation } = member;
       tombstones.push({ member: id, incarnation, why: 'removed', atMs: nowMs, archive: null });
     }
-    return { ...member, standing: status };
+    return { ...member, membership: status };
   });
   const isSame = members.every((member, index) => member === record.members[index]);
   return isSame ? null : { members, removed: withTombstones(record.removed, tombstones) };
 
   function statusOf(member: MemberRecord): MembershipStatus {
-    if (member.standing === released.memberState.creating || member.standing === 'lost')
-      return member.standing;
+    if (member.membership === 'creating' || member.membership === 'lost') return member.membership;
     if (includesIdentity(membership.voters, member)) return 'voter';
     if (includesIdentity(membership.learners, member)) return 'learner';
-    return includesIdentity(membership.removed, member) ? 'lost' : member.standing;
+    return includesIdentity(membership.removed, member) ? 'lost' : member.membership;
   }
 }
 

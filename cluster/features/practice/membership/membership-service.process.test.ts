@@ -29,7 +29,7 @@ const waitForChange = (supervisor: Supervisor) =>
   });
 
 const statuses = (supervisor: Supervisor) =>
-  supervisor.view().members.map(({ id, standing: status }) => [id, status]);
+  supervisor.view().members.map(({ id, membership: status }) => [id, status]);
 
 const incarnationOf = (supervisor: Supervisor, id: number) =>
   readFileSync(join(supervisor.dataFolder, `members/${id}/data/identity`), 'utf8');
@@ -109,7 +109,7 @@ describe('a membership change', () => {
         refusals: [],
         steps: [
           { step: 'handOver', done: true },
-          { step: 'removeSeat', done: false, facts: { votersLeft: '1,3' } },
+          { step: 'removeMember', done: false, facts: { votersLeft: '1,3' } },
           { step: 'stopProcess', done: false },
           { step: 'archive', done: false, facts: { from: join(supervisor.dataFolder, 'members/2/data') } },
           { step: 'makeDirectory', done: false },
@@ -144,7 +144,7 @@ describe('a membership change', () => {
     const supervisor = await ensembles.startHealthy({ spawn: spawnWith(() => ['--loses-quorum']) });
     expect(await runChange(supervisor, { kind: 'remove', member: 2 })).toMatchObject({
       state: 'failed',
-      step: 'removeSeat',
+      step: 'removeMember',
       error: { facts: { reason: 'wouldLoseQuorum' } },
     });
     expect(processOf(supervisor.view(), 2).kind).toBe('up');
@@ -164,18 +164,18 @@ describe('a membership change', () => {
     supervisor.changes.start({ kind: 'remove', member: 3 });
     await eventually(
       'the change reaches the removal step',
-      () => supervisor.changes.current?.step === 'removeSeat',
+      () => supervisor.changes.current?.step === 'removeMember',
     );
     const startedMs = performance.now();
     await supervisor.close();
     // The step's own timeout is 15 s.
     expect(performance.now() - startedMs).toBeLessThan(10_000);
-    expect(recordOf(supervisor.dataFolder).change).toMatchObject({ state: 'running', step: 'removeSeat' });
+    expect(recordOf(supervisor.dataFolder).change).toMatchObject({ state: 'running', step: 'removeMember' });
   });
 });
 
 describe('an interrupted change', () => {
-  it.each(['removeSeat', 'stopProcess', 'makeDirectory', 'addLearner', 'promote'] as const)(
+  it.each(['removeMember', 'stopProcess', 'makeDirectory', 'addLearner', 'promote'] as const)(
     'can be resumed from step %s by the next supervisor',
     async (step) => {
       const supervisor = await ensembles.startHealthy();

@@ -29,7 +29,7 @@ function member(id: number, { secondVotes }: { readonly secondVotes: boolean }):
     adminPort: 0,
     dataFolder: '',
     logFile: '',
-    standing: 'voter',
+    membership: 'voter',
     process: { kind: 'up', pid: id },
     blocked: { to: [], from: [] },
     report: sampleReport({
@@ -56,8 +56,8 @@ const record: EnsembleRecord = {
   settings: defaultSettings,
   clientPortBase: 0,
   members: [
-    { id: 1, clientPort: 1, peerPort: 1, adminPort: 0, incarnation: 1, standing: 'voter' },
-    { id: 2, clientPort: 2, peerPort: 2, adminPort: 0, incarnation: 2, standing: 'learner' },
+    { id: 1, clientPort: 1, peerPort: 1, adminPort: 0, incarnation: 1, membership: 'voter' },
+    { id: 2, clientPort: 2, peerPort: 2, adminPort: 0, incarnation: 2, membership: 'learner' },
   ],
   removed: [],
   recoveredTerm: 0,
@@ -83,7 +83,7 @@ function learnerEnsemble(onStart: () => void) {
     changed: () => undefined,
     event: ({ kind }) => {
       events.push(kind);
-      if (kind === 'changeBegun') onStart();
+      if (kind === 'changeStarted') onStart();
     },
   });
   return { events, state, ensembleStore, changes };
@@ -100,7 +100,7 @@ describe('a change that hits a system error', () => {
     expect(result).toMatchObject({ ok: true, value: { state: 'failed', step: 'catchUp' } });
     expect(String(changes.current?.error?.what)).toContain('EIO: i/o error');
     expect(ensembleStore.record.change).toMatchObject({ kind: 'promote', state: 'failed' });
-    expect(events).toEqual(['changeBegun', 'changeFailed']);
+    expect(events).toEqual(['changeStarted', 'changeFailed']);
     expect(changes.unfinished).not.toBeNull();
     await changes.close();
   });
@@ -126,7 +126,7 @@ describe('a change whose record cannot be written', () => {
     expect(changes.resume().ok).toBe(true);
     await expect.poll(() => changes.current?.state).toBe('done');
     expect(ensembleStore.record.change).toBeNull();
-    expect(events).toEqual(['changeBegun', 'changeFailed', 'changeBegun', 'changeFinished']);
+    expect(events).toEqual(['changeStarted', 'changeFailed', 'changeStarted', 'changeFinished']);
     await changes.close();
   });
 
@@ -146,7 +146,7 @@ describe('a change whose record cannot be written', () => {
     expect(changes.resume().ok).toBe(true);
     await expect.poll(() => changes.current?.state).toBe('done');
     expect(ensembleStore.record.change).toBeNull();
-    expect(events).toEqual(['changeBegun', 'changeFailed', 'changeBegun', 'changeFinished']);
+    expect(events).toEqual(['changeStarted', 'changeFailed', 'changeStarted', 'changeFinished']);
     await changes.close();
   });
 });

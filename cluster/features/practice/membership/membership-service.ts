@@ -8,7 +8,6 @@ import type { ChangePlan, ChangeRequest, ChangeStep, EnsembleChange } from '#api
 import { ensembleChange } from '#api/ensemble/changes.ts';
 import type { ApiError } from '#api/errors.ts';
 import { unreachable } from '#base/assert.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { ChangeRecord } from '#control/supervisor/ensemble-file.ts';
 import { type ChangeEnvironment, nextChangeOrPoll } from '#control/supervisor/environment.ts';
@@ -140,7 +139,7 @@ export class MembershipService {
     const saved = this.#options.ensembleStore.update({ change });
     if (!saved.ok) return fail(recordSaveFailed(saved.error));
     this.#setCurrent(change);
-    this.#emit(change, released.event.changeStarted);
+    this.#emit(change, 'changeStarted');
     const earlier = this.#running ?? Promise.resolve();
     this.#running = earlier
       .then(() => this.#run(change))
@@ -195,7 +194,7 @@ export class MembershipService {
     switch (step) {
       case 'handOver':
         return transferLeadership(this.#options, change);
-      case released.changeStep.removeMember:
+      case 'removeMember':
         return removeFromMembership(this.#options, change);
       case 'stopProcess':
         return stopProcess(this.#options, change);
@@ -243,12 +242,7 @@ export class MembershipService {
 
   #emit(
     { kind, member, step, error, state }: ChangeRecord,
-    event:
-      | typeof released.event.changeStarted
-      | 'changeFinished'
-      | 'changeFailed'
-      | 'changeInterrupted'
-      | 'changeAbandoned',
+    event: 'changeStarted' | 'changeFinished' | 'changeFailed' | 'changeInterrupted' | 'changeAbandoned',
   ): void {
     const level = state === 'failed' ? 'error' : state === 'interrupted' ? 'warn' : 'info';
     const facts = { change: kind, step, reason: error?.what ?? null };

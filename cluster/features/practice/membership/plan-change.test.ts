@@ -41,7 +41,7 @@ function contextOf({ statuses = ['voter', 'voter', 'voter'], down = [], ...overr
     adminPort: 0,
     dataFolder: '',
     logFile: '',
-    standing: statuses[id - 1] ?? 'voter',
+    membership: statuses[id - 1] ?? 'voter',
     process: down.includes(id) ? { kind: 'stopped' } : { kind: 'up', pid: id },
     blocked: { to: [], from: [] },
     report: id === 1 ? report : sampleReport(),
@@ -56,12 +56,12 @@ function contextOf({ statuses = ['voter', 'voter', 'voter'], down = [], ...overr
     timing: defaultTiming,
     settings: defaultSettings,
     clientPortBase: 0,
-    members: members.map(({ id, clientPort, peerPort, adminPort, standing: status }) => ({
+    members: members.map(({ id, clientPort, peerPort, adminPort, membership: status }) => ({
       id,
       clientPort,
       peerPort,
       adminPort,
-      standing: status,
+      membership: status,
       incarnation: incarnationOf(id),
     })),
     removed: [],
@@ -145,7 +145,7 @@ describe('change planning', () => {
   it('transfers leadership first when removing the leader', () => {
     expect(pendingSteps({ kind: 'remove', member: 1 }, {})).toEqual([
       'handOver',
-      'removeSeat',
+      'removeMember',
       'stopProcess',
       'archive',
     ]);

@@ -12,7 +12,6 @@ import type { ApiError } from '#api/errors.ts';
 import { unreachable } from '#base/assert.ts';
 import { ensembleMembersMax } from '#base/limits.ts';
 import { majorityOf } from '#base/majority.ts';
-import { released } from '#base/released-names.ts';
 import { archiveName, memberFolders } from '#control/supervisor/data-folder.ts';
 import type { ChangeRecord, EnsembleRecord, MemberRecord } from '#control/supervisor/ensemble-file.ts';
 import { randomIncarnation } from '#control/supervisor/plan.ts';
@@ -59,7 +58,7 @@ export function plannedSteps(change: ChangeRecord, context: PlanContext): Planne
 }
 
 function changeOf(request: ChangeRequest, { record, nowMs }: PlanContext): ChangeRecord {
-  const endpoints = request.kind === 'add' ? request.place : undefined;
+  const endpoints = request.kind === 'add' ? request.endpoints : undefined;
   const member = request.kind === 'add' ? (endpoints?.member ?? nextMemberId(record)) : request.member;
   const existing = record.members.find(({ id }) => id === member) ?? null;
   const lastRemoval = record.removed.findLast((tombstone) => tombstone.member === member) ?? null;
@@ -80,7 +79,7 @@ function changeOf(request: ChangeRequest, { record, nowMs }: PlanContext): Chang
     archive: leaves ? archiveName(member, nowMs) : null,
     oldIncarnation: leaves ? (existing?.incarnation ?? lastRemoval?.incarnation ?? null) : null,
     newIncarnation: enters ? randomIncarnation() : leaves ? null : (existing?.incarnation ?? null),
-    place: endpoints ?? null,
+    endpoints: endpoints ?? null,
   };
 }
 
@@ -94,7 +93,7 @@ function promotes(request: ChangeRequest, existing: MemberRecord | null): boolea
       return false;
     case 'replace':
       // A replaced learner remains a learner.
-      return existing?.standing !== 'learner';
+      return existing?.membership !== 'learner';
     default:
       return unreachable(request);
   }
@@ -126,7 +125,7 @@ function refusalsOf(request: ChangeRequest, { change, context }: Proposal): ApiE
 }
 
 function validateMember(request: ChangeRequest, { record }: PlanContext): ApiError[] {
-  if (request.kind === 'add') return validateAddition(request.place ?? null, record);
+  if (request.kind === 'add') return validateAddition(request.endpoints ?? null, record);
   const { member } = request;
   const existing = record.members.find(({ id }) => id === member);
   const wasRemoved = record.removed.some((tombstone) => tombstone.member === member);
@@ -135,8 +134,8 @@ function validateMember(request: ChangeRequest, { record }: PlanContext): ApiErr
     if (request.kind === 'replace') return [];
     return [supervisorErrors.memberRemoved({ member })];
   }
-  if (request.kind === 'promote' && existing.standing !== 'learner')
-    return [notLearner(member, existing.standing)];
+  if (request.kind === 'promote' && existing.membership !== 'learner')
+    return [notLearner(member, existing.membership)];
   return [];
 }
 
@@ -173,7 +172,7 @@ function validateQuorum({ change }: Proposal, leaderView: LeaderView): ApiError[
 function factsOf(step: ChangeStep, { change, context }: Proposal): PlannedStep['facts'] {
   const { member, oldIncarnation, archive } = change;
   switch (step) {
-    case released.changeStep.removeMember:
+    case 'removeMember':
       return { member, incarnation: (oldIncarnation ?? 0).toString(16), ...votersLeft(change, context) };
     case 'archive':
       return { member, from: memberFolders(context.path, member).data, to: archive ?? '' };

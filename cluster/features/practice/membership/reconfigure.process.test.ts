@@ -18,9 +18,9 @@ async function joiningMember(member: number, role: 'participant' | 'observer') {
 }
 
 const membersOf = (supervisor: Supervisor) =>
-  supervisor.view().members.map(({ id, standing: status, clientPort, peerPort }) => ({
+  supervisor.view().members.map(({ id, membership: status, clientPort, peerPort }) => ({
     id,
-    standing: status,
+    membership: status,
     clientPort,
     peerPort,
   }));
@@ -33,10 +33,10 @@ describe('a reconfig', () => {
       kind: 'done',
     });
     const { clientPort, peerPort } = five;
-    expect(membersOf(supervisor)).toContainEqual({ id: 5, standing: 'learner', clientPort, peerPort });
+    expect(membersOf(supervisor)).toContainEqual({ id: 5, membership: 'learner', clientPort, peerPort });
     expect(membersOf(supervisor).map(({ id }) => id)).toEqual([1, 2, 5]);
     expect(await reconfigure(supervisor.changes, { ...emptyPlan, promoted: [5] })).toEqual({ kind: 'done' });
-    expect(membersOf(supervisor).at(-1)?.standing).toBe('voter');
+    expect(membersOf(supervisor).at(-1)?.membership).toBe('voter');
   });
 
   it('adds a previously removed member', async () => {
@@ -46,7 +46,7 @@ describe('a reconfig', () => {
     expect(await reconfigure(supervisor.changes, { ...emptyPlan, joining: [three] })).toEqual({
       kind: 'done',
     });
-    expect(membersOf(supervisor).at(-1)).toMatchObject({ id: 3, standing: 'voter' });
+    expect(membersOf(supervisor).at(-1)).toMatchObject({ id: 3, membership: 'voter' });
   });
 
   it('adds an observer that cannot start yet', async () => {
@@ -55,7 +55,7 @@ describe('a reconfig', () => {
     const holder = createServer().listen(nine.clientPort, '127.0.0.1');
     const outcome = await reconfigure(supervisor.changes, { ...emptyPlan, joining: [nine] });
     expect(outcome).toEqual({ kind: 'done' });
-    expect(membersOf(supervisor).at(-1)).toMatchObject({ id: 9, standing: 'learner' });
+    expect(membersOf(supervisor).at(-1)).toMatchObject({ id: 9, membership: 'learner' });
     expect(await reconfigure(supervisor.changes, { ...emptyPlan, leaving: [9] })).toEqual({ kind: 'done' });
     expect(membersOf(supervisor)).toHaveLength(3);
     holder.close();

@@ -42,7 +42,7 @@ export function notLearner(member: number, status: string): ApiError {
       status === 'voter'
         ? membershipMessages.alreadyVoterHint
         : membershipMessages.replaceFirstHint({ member }),
-    facts: { member, standing: status },
+    facts: { member, membership: status },
   });
 }
 

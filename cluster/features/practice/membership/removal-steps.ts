@@ -1,6 +1,5 @@
 /** Steps that remove a member: transfer leadership, remove it, stop its process, archive its directory. */
 import type { ApiError } from '#api/errors.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { archiveDirectory } from '#control/supervisor/data-folder.ts';
 import type { ChangeRecord, MemberRecord, Tombstone } from '#control/supervisor/ensemble-file.ts';
@@ -93,8 +92,6 @@ function membersAfter(
 ): MemberRecord[] {
   if (kind === 'remove' || newIncarnation === null) return members.filter(({ id }) => id !== member);
   return members.map((existing) =>
-    existing.id === member
-      ? { ...existing, incarnation: newIncarnation, standing: released.memberState.creating }
-      : existing,
+    existing.id === member ? { ...existing, incarnation: newIncarnation, membership: 'creating' } : existing,
   );
 }

@@ -2,7 +2,6 @@
 import type { ChangeStep } from '#api/ensemble/changes.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { unreachable } from '#base/assert.ts';
-import { released } from '#base/released-names.ts';
 import type { ChangeRecord, EnsembleRecord } from '#control/supervisor/ensemble-file.ts';
 import { includesIdentity, isInMembership, type LeaderView, type RecordedIdentity } from './leader-view.ts';
 
@@ -29,14 +28,14 @@ export function isStepDone(step: ChangeStep, context: StepContext): boolean {
   switch (step) {
     case 'handOver':
       return hasLeft || oldIdentity === null || (leaderView !== null && leaderView.leader !== change.member);
-    case released.changeStep.removeMember:
+    case 'removeMember':
       return hasLeft || oldIdentity === null || isRemoved(oldIdentity, leaderView);
     case 'stopProcess':
       return hasLeft || state === 'stopped' || state === 'crashed';
     case 'archive':
       return hasLeft;
     case 'makeDirectory':
-      return isNew && existing?.standing !== released.memberState.creating && state === 'up';
+      return isNew && existing?.membership !== 'creating' && state === 'up';
     case 'introduce':
       // This step is cheap and idempotent.
       return false;

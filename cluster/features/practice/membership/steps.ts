@@ -1,7 +1,6 @@
 /** The ordered steps of each kind of membership change. */
 import type { ChangeKind, ChangeStep } from '#api/ensemble/changes.ts';
 import { unreachable } from '#base/assert.ts';
-import { released } from '#base/released-names.ts';
 
 export interface ChangeShape {
   readonly kind: ChangeKind;
@@ -9,7 +8,7 @@ export interface ChangeShape {
   readonly promote: boolean;
 }
 
-const removalSteps = ['handOver', released.changeStep.removeMember, 'stopProcess', 'archive'] as const;
+const removalSteps = ['handOver', 'removeMember', 'stopProcess', 'archive'] as const;
 const additionSteps = ['makeDirectory', 'introduce', 'addLearner'] as const;
 const promotionSteps = ['catchUp', 'promote'] as const;
 

@@ -3,7 +3,6 @@
 import { dirname, join, relative, sep } from 'node:path';
 import { shellQuote } from '#base/command-text.ts';
 import { differingProperties, type Properties, parseProperties } from '#base/properties.ts';
-import { released } from '#base/released-names.ts';
 import { defaultConfiguration, listedServers } from '#control/drivers/zookeeper/configuration.ts';
 import { findMisplacedData } from '#control/drivers/zookeeper/misplaced-data.ts';
 import { readIfPresent, ServerDirectory } from '#control/drivers/zookeeper/server-directory.ts';
@@ -19,8 +18,8 @@ import { call, stopCalls } from './steps.ts';
 
 /** An embedded member has no configuration file, so one command corrects the setting and starts it. */
 export function memberCorrection(member: number, { what }: Misconfiguration): Correction {
-  const repair = { what: 'configuration', member } as const;
-  const calls = [call(released.command.componentRepair, repair, { kind: 'repair', ...repair })];
+  const repair = { component: 'configuration', member } as const;
+  const calls = [call('component.repair', repair, { kind: 'repair', ...repair })];
   return { settings: termText(what), calls, hasOwnHistory: false };
 }
 

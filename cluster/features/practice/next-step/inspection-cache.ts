@@ -95,7 +95,7 @@ export class InspectionCache {
     const { path } = ensembleStore;
     const launchesOf = (id: number) => memberProcesses.get(id)?.launches ?? 0;
     const filesOf = ({ id, view, findings, needsRestart, correction }: MemberFacts) => {
-      if (!('pid' in view.process)) return `${view.standing} ${filesChangedAtMs(path, id)}`;
+      if (!('pid' in view.process)) return `${view.membership} ${filesChangedAtMs(path, id)}`;
       const faults = findings.filter(({ kind }) => kind === 'directoryRefused' || kind === 'memberFenced');
       const mustRestart = needsRestart || correction !== null;
       // A member that has found entries missing at its start may not lead, whatever an earlier inspection has found.

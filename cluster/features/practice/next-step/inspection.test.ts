@@ -6,7 +6,7 @@ import { type InspectionSource, inspectDirectories } from './inspection.ts';
 
 const readable = { kind: 'readable', last: { term: 2, index: 9 }, state: {}, fenced: null };
 const server = { kind: 'server', lastZxid: '9', snapshots: [], damage: [] };
-const withDamagedSnapshot = (zxid: string, start: object = {}) => ({
+const withCorruptSnapshot = (zxid: string, start: object = {}) => ({
   ...server,
   snapshots: [{ file: 'snapshot.x', zxid }],
   damage: [{ file: 'snapshot.x' }],
@@ -17,14 +17,14 @@ const absent = { kind: 'absent' };
 interface Scanned {
   readonly directory: object;
   readonly olderCopy?: boolean;
-  readonly standing?: string;
+  readonly membership?: string;
   /** The code with which the member has exited. */
   readonly exit?: string;
 }
 
 /** No quorum is serving, the data folder has no backup, and every recovery can be planned. */
 async function inspect(engine: EngineName, samples: readonly Scanned[], majority: number[] | null = null) {
-  const members = samples.map((sample, index) => ({ member: index + 1, standing: 'voter', ...sample }));
+  const members = samples.map((sample, index) => ({ member: index + 1, membership: 'voter', ...sample }));
   const hasData = samples.some(({ directory }) => directory !== absent);
   const plan = { id: 'plan', lostAtLeast: 0, lost: [], kept: readable, warnings: [], givenUp: [] };
   const source = {
@@ -53,7 +53,7 @@ describe('a data directory', () => {
     ['impossible to replay', 'raft', { directory: { ...readable, state: null } }, 'unusable'],
     ['fenced', 'raft', { directory: { ...readable, fenced: 'diverged' } }, 'unusable'],
     ['an older copy', 'raft', { directory: readable, olderCopy: true }, 'unusable'],
-    ['given up by a recovery', 'raft', { directory: readable, standing: 'lost' }, 'unusable'],
+    ['given up by a recovery', 'raft', { directory: readable, membership: 'lost' }, 'unusable'],
     ['rejected by its member', 'raft', { directory: readable, exit: 'corrupt' }, 'unusable'],
     ['unrelated to the exit of its member', 'raft', { directory: readable, exit: 'notReady' }, 'usable'],
     ['intact', 'zookeeper', { directory: server }, 'usable'],
@@ -66,14 +66,14 @@ describe('a data directory', () => {
   });
 
   it.each([
-    ['the logs replace', withDamagedSnapshot('9'), 'usable'],
-    ['is ahead of the logs', withDamagedSnapshot('10'), 'outdated'],
-    ['prevents the start', withDamagedSnapshot('9', { refusedBy: 'all' }), 'unusable'],
-    ['leaves a gap', withDamagedSnapshot('9', { isConsistent: false }), 'unusable'],
-    ['ends the replay early', withDamagedSnapshot('5', { zxid: '4' }), 'unusable'],
+    ['the logs replace', withCorruptSnapshot('9'), 'usable'],
+    ['is ahead of the logs', withCorruptSnapshot('10'), 'outdated'],
+    ['prevents the start', withCorruptSnapshot('9', { refusedBy: 'all' }), 'unusable'],
+    ['leaves a gap', withCorruptSnapshot('9', { isConsistent: false }), 'unusable'],
+    ['ends the replay early', withCorruptSnapshot('5', { zxid: '4' }), 'unusable'],
     [
       'is not the only damage',
-      { ...withDamagedSnapshot('9'), damage: [{ file: 'snapshot.x' }, { file: 'log.1' }] },
+      { ...withCorruptSnapshot('9'), damage: [{ file: 'snapshot.x' }, { file: 'log.1' }] },
       'unusable',
     ],
   ])('with a damaged snapshot that %s is judged by what ZooKeeper loads', async (_, directory, state) => {
@@ -87,7 +87,7 @@ describe('the last resort', () => {
     ['one member has data', 'raft', [readable, absent, absent], null, 'recover'],
     ['no member has data', 'raft', [absent, absent, absent], null, 'reset'],
     ['a majority can start', 'zookeeper', [server, server, absent], [1, 2], undefined],
-    ['a majority skips a snapshot', 'zookeeper', [server, withDamagedSnapshot('9'), absent], null, undefined],
+    ['a majority skips a snapshot', 'zookeeper', [server, withCorruptSnapshot('9'), absent], null, undefined],
     ['a majority would need an empty server', 'zookeeper', [server, absent, absent], [1, 2], 'recover'],
     ['no member has data', 'zookeeper', [absent, absent, absent], null, 'reset'],
   ])('if %s on %s', async (_, engine, directories, majority, kind) => {

@@ -10,7 +10,6 @@ import type { RecoveryScan, ScannedMember, ServerDirectory } from '#api/recovery
 import { startAgain } from '#api/recovery/start-again.ts';
 import { hexId } from '#base/ids.ts';
 import { majorityOf } from '#base/majority.ts';
-import { released } from '#base/released-names.ts';
 import { ok } from '#base/result.ts';
 import { isSystemError } from '#control/jobs/file-errors.ts';
 import { memberFolders } from '#control/supervisor/data-folder.ts';
@@ -28,12 +27,7 @@ export interface InspectionSource extends Pick<ChangeEnvironment, 'ensembleStore
 }
 
 /** The errors with which a member rejects the content of its data directory. */
-const dataErrors: ReadonlySet<string | null> = new Set([
-  'corrupt',
-  'missing',
-  'olderCopy',
-  released.exitReason.removedMember,
-]);
+const dataErrors: ReadonlySet<string | null> = new Set(['corrupt', 'missing', 'olderCopy', 'removedMember']);
 
 export async function inspectDirectories(
   source: InspectionSource,
@@ -44,7 +38,7 @@ export async function inspectDirectories(
   const { members, majority } = scan.value;
   const directories = new Map(members.map((member) => [member.member, judgeDirectory(source, member)]));
   const usable = members.filter(
-    ({ member, standing }) => standing === 'voter' && directories.get(member)?.state === 'usable',
+    ({ member, membership }) => membership === 'voter' && directories.get(member)?.state === 'usable',
   );
   const isZooKeeper = ensemble.engine === 'zookeeper';
   const hasQuorum = isZooKeeper ? usable.length >= majorityOf(ensemble.health.total) : majority !== null;
@@ -103,8 +97,8 @@ function judgeDirectory(source: InspectionSource, scanned: ScannedMember): Direc
   return { state: isEmpty ? 'empty' : isOutdated ? 'outdated' : 'usable', problem, position, folders };
 }
 
-function directoryProblem({ member, directory, olderCopy, standing }: ScannedMember): DisplayText | null {
-  if (standing === 'lost') return messages.directoryUnusable({ member });
+function directoryProblem({ member, directory, olderCopy, membership }: ScannedMember): DisplayText | null {
+  if (membership === 'lost') return messages.directoryUnusable({ member });
   switch (directory.kind) {
     case 'absent':
     case 'empty':
@@ -209,11 +203,7 @@ async function planRebuild({ recovery, ensembleStore }: InspectionSource): Promi
       why: messages.rebuildWhy,
       preview: [messages.installs({ znodes, zxid: hexId(zxid) }), messages.rebuildLoses({ backup })],
       calls: [
-        call(
-          released.command.recoveryRebuild,
-          { backup, epoch: 'new', plan },
-          `rebuild ${backup} --confirm ${plan}`,
-        ),
+        call('recovery.rebuild', { backup, epoch: 'new', plan }, `rebuild ${backup} --confirm ${plan}`),
       ],
     });
   }

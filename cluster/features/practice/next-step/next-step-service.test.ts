@@ -64,7 +64,7 @@ function sampleService(engine: EngineName = 'raft', { hidesFaults = false } = {}
     if (state.directories === null) return fail({ what: 'The job failed.' });
     const members = state.directories.map((it, index) => ({
       member: index + 1,
-      standing: 'voter',
+      membership: 'voter',
       directory: it,
     }));
     const hasMajority = state.directories.filter((it) => it === usable).length >= 2;
@@ -146,13 +146,16 @@ describe('the next step', () => {
     ['failed', 'voter', 'start 1'],
     ['abandoned', 'joining', 'start 1'],
     ['done', 'joining', 'start 1'],
-  ] as const)('after a change that is %s, for a stopped %s member, is %s', async (change, standing, step) => {
-    const { state, steps } = sampleService();
-    state.members[0] = { ...stopped, standing };
-    state.process = { isDown: true };
-    state.view = { change: { ...emptyChange, state: change } };
-    expect((await steps())[0]).toBe(step);
-  });
+  ] as const)(
+    'after a change that is %s, for a stopped %s member, is %s',
+    async (change, membership, step) => {
+      const { state, steps } = sampleService();
+      state.members[0] = { ...stopped, membership };
+      state.process = { isDown: true };
+      state.view = { change: { ...emptyChange, state: change } };
+      expect((await steps())[0]).toBe(step);
+    },
+  );
 
   it('replaces a member without data only if the leader would accept that', async () => {
     const { state, steps } = sampleService();
@@ -167,7 +170,7 @@ describe('the next step', () => {
     const { state, steps } = sampleService('zookeeper');
     state.findings = [{ kind: 'memberFenced', member: 1 }];
     expect(await steps()).toEqual(['resynchronize 1']);
-    for (const other of [notServing, { standing: 'learner' } as const, { report: { leader: 1 } }]) {
+    for (const other of [notServing, { membership: 'learner' } as const, { report: { leader: 1 } }]) {
       state.members[1] = other;
       expect(await steps()).not.toContain('resynchronize 1');
     }

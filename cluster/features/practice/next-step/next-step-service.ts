@@ -6,13 +6,12 @@ import type { Finding } from '#api/findings/health.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { NextStep } from '#api/recovery/next-step.ts';
 import { majorityOf } from '#base/majority.ts';
-import { released } from '#base/released-names.ts';
 import type { BackgroundTasks } from '#control/supervisor/background-tasks.ts';
 import type { ChangeEnvironment } from '#control/supervisor/environment.ts';
 import { isInEffect } from '#engine/fault-injection/effective-faults.ts';
 import { activeFaultOf, type FaultEntry, metadataOf } from '../faults/fault-entry.ts';
 import type { FaultService } from '../faults/fault-service.ts';
-import { usesWrongConfiguration } from '../faults/zookeeper/configuration-file.ts';
+import { isMisconfigured } from '../faults/zookeeper/configuration-file.ts';
 import type { MembershipService } from '../membership/membership-service.ts';
 import { memberCorrection, serverCorrection } from './corrections.ts';
 import { filesChangedAtMs, type InspectionSource, unresolvedError } from './inspection.ts';
@@ -29,12 +28,10 @@ interface Environment extends ChangeEnvironment, InspectionSource {
 }
 
 /** After each of these events, the members get time to settle. */
-const changeEvents = new RegExp(
-  `^(member(Started|Stopped|Killed|Crashed|Resumed)|fault|change|recovery|${released.rebuild.operation})`,
-);
+const changeEvents = /^(member(Started|Stopped|Killed|Crashed|Resumed)|fault|change|recovery|rebuild)/;
 
 const notWorking: ReadonlySet<Finding['kind']> = new Set([
-  released.finding.memberUnresponsive,
+  'memberUnresponsive',
   'memberLagging',
   'memberRepairing',
   'memberNotServing',
@@ -139,10 +136,10 @@ export class NextStepService {
     const hasFaultyProcess = (entry: FaultEntry) =>
       (metadataOf(entry).lasts === 'process' && affectedMembers(entry).includes(id)) ||
       changesOf([entry], id).some(
-        (step) => member !== null && usesWrongConfiguration(ensembleStore.path, { member, step }),
+        (step) => member !== null && isMisconfigured(ensembleStore.path, { member, step }),
       );
     const plan = changes.plan({ kind: 'replace', member: id });
-    const others = ensemble.members.filter((other) => other.id !== id && other.standing === 'voter');
+    const others = ensemble.members.filter((other) => other.id !== id && other.membership === 'voter');
     return {
       ...facts,
       isWorking: isWorking(view, ensemble),
@@ -170,11 +167,11 @@ export class NextStepService {
     return Math.floor(filesChangedAtMs(ensembleStore.path, id)) <= exitedAtMs;
   }
 
-  #stateOf({ id, process, standing }: MemberView, { change }: EnsembleView): MemberFacts['state'] {
+  #stateOf({ id, process, membership }: MemberView, { change }: EnsembleView): MemberFacts['state'] {
     const { memberProcesses, hidesFaults } = this.#environment;
     const member = memberProcesses.get(id);
     if (process.kind === 'paused' || (!hidesFaults && member?.isSuspendedExternally)) return 'suspended';
-    const isJoining = standing === released.memberState.creating || standing === 'joining';
+    const isJoining = membership === 'creating' || membership === 'joining';
     const isChanging = change?.member === id && change.state !== 'done' && change.state !== 'abandoned';
     if (isChanging && (change.state === 'running' || isJoining)) return 'changing';
     if (member?.isDown) return 'down';
@@ -239,20 +236,22 @@ const isInEnvironment = (ensemble: EnsembleView) => (entry: FaultEntry) =>
 
 /** Null if the fault is not in a component, or no longer affects it. */
 function componentOf(entry: FaultEntry, ensemble: EnsembleView): Component | null {
-  const { site: what } = metadataOf(entry);
-  if (what === null || what === 'configuration') return null;
+  const { site: component } = metadataOf(entry);
+  if (component === null || component === 'configuration') return null;
   // The znodes of a stopped load can be deleted only with a quorum.
   const pending = entry.owed.filter(
     ({ kind }) =>
-      kind === released.undoStep.stopRemovedMember ||
+      kind === 'stopRemovedMember' ||
       kind === 'endLoad' ||
       (kind === 'clearLoad' && isEnsembleServing(ensemble)),
   );
-  if (what === 'load' || what === released.component.removedMembers)
-    return pending.length === 0 ? null : { what, members: [...new Set(pending.map(({ member }) => member))] };
+  if (component === 'load' || component === 'removedMembers')
+    return pending.length === 0
+      ? null
+      : { component, members: [...new Set(pending.map(({ member }) => member))] };
   const ids = ensemble.members.map(({ id }) => id);
   const members = affectedMembers(entry).filter((id) => ids.includes(id));
   return members.length > 0 && isInEffect(activeFaultOf(entry), ids)
-    ? { what, members, client: entry.record.client?.name }
+    ? { component, members, client: entry.record.client?.name }
     : null;
 }

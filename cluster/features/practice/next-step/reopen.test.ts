@@ -15,7 +15,7 @@ it.each([
   const started: number[] = [];
   const members = directories.map((directory, index) => ({
     member: index + 1,
-    standing: 'voter',
+    membership: 'voter',
     directory,
   }));
   const health = { ...emptyView.health, level: 'noQuorum', total: 3 } as const;

@@ -87,7 +87,7 @@ describe('the next step', () => {
     ['a suspended member', situation([{ state: 'suspended' }, up, down]), 'resume 1'],
     [
       'a full disk',
-      situation([up, up, down], { components: [{ what: 'disk', members: [3] }] }),
+      situation([up, up, down], { components: [{ component: 'disk', members: [3] }] }),
       'fault repair disk 3',
     ],
     ['unread directories', situation([up, up, down], { inspect: () => null }), 'inspect'],
@@ -211,7 +211,7 @@ describe('the next step', () => {
     it('starts a member for a quorum with one whose data is only in memory, instead of forcing a recovery', () => {
       const inMemory: Sample = {
         data: 'unusable',
-        finding: { kind: 'directoryRefused', member: 1, problem: 'missing', words: null },
+        finding: { kind: 'directoryRefused', member: 1, problem: 'missing', lastOutput: null },
       };
       expect(commands(situation([inMemory, down, lost], late))).toEqual(['start 2']);
       expect(applicableSteps(situation([inMemory, lost, lost]))).toEqual([recover]);
@@ -251,7 +251,7 @@ describe('the next step', () => {
 
   it('replaces the advice of a finding that would contradict it', () => {
     const given = situation([up, up, lost]);
-    const finding = { kind: 'memberDown', member: 3, state: 'stopped', words: null } as const;
+    const finding = { kind: 'memberDown', member: 3, state: 'stopped', lastOutput: null } as const;
     expect(String(findingTodo(finding, given.ensemble, applicableSteps(given)[0] ?? null))).toBe(
       'Next step: Replace member 3. Command: `muster member replace 3`.',
     );
@@ -266,7 +266,7 @@ describe('the steps for the autopilot', () => {
   it.each<[string, EnsembleSituation, string[]]>([
     [
       'start a member despite a faulty disk',
-      situation([up, up, down], { components: [{ what: 'disk', members: [1] }] }),
+      situation([up, up, down], { components: [{ component: 'disk', members: [1] }] }),
       ['start'],
     ],
     [

@@ -10,7 +10,6 @@ import type { Finding } from '#api/findings/health.ts';
 import type { NextStep } from '#api/recovery/next-step.ts';
 import { startAgain } from '#api/recovery/start-again.ts';
 import { majorityOf } from '#base/majority.ts';
-import { released } from '#base/released-names.ts';
 import { asSentence, type DisplayText, joinText } from '#i18n/message.ts';
 import { nextStepMessages as messages } from '#i18n/messages/next-step.en.ts';
 import type { Component, Directory, EnsembleSituation, Inspection, MemberFacts } from './situation.ts';
@@ -136,7 +135,7 @@ function promptSteps({ ensemble, members }: EnsembleSituation): readonly NextSte
     return [];
   const plain = members.filter(
     ({ view, findings, correction, starts }) =>
-      view.standing === 'voter' &&
+      view.membership === 'voter' &&
       !view.report?.fenced &&
       correction === null &&
       starts < startsMax &&
@@ -164,7 +163,7 @@ function isUnfinished(change: EnsembleChange | null): boolean {
 
 /** A partition can consist of several cuts, which are repaired in one step. */
 function combineLinks(components: readonly Component[]): readonly Component[] {
-  const links = components.filter(({ what }) => what === 'links');
+  const links = components.filter(({ component }) => component === 'links');
   const members = [...new Set(links.flatMap((link) => link.members))].sort((a, b) => a - b);
   return components.flatMap((it) => (it === links[0] ? { ...it, members } : links.includes(it) ? [] : it));
 }
@@ -193,7 +192,7 @@ const dataFindings: ReadonlySet<Finding['kind']> = new Set([
   'memberNotServing',
   'diverged',
   'treesDiffer',
-  released.finding.diskError,
+  'diskError',
   'voterUnknown',
 ]);
 
@@ -217,7 +216,7 @@ function isStuck(
 /** A running member whose directory was deleted can still vote, and may hold the only copy of some writes. */
 function mayRegainQuorum(situation: Inspected): boolean {
   const { inspection, members, ensemble, quietMs } = situation;
-  const voters = members.filter(({ view }) => view.standing === 'voter');
+  const voters = members.filter(({ view }) => view.membership === 'voter');
   const inMemory = voters.filter(
     ({ state, findings }) => state === 'running' && findings.some(({ kind }) => kind === 'directoryRefused'),
   );
@@ -306,7 +305,7 @@ function canRestart(member: MemberFacts, situation: Inspected): boolean {
 function elect(situation: Inspected): readonly NextStep[] {
   const { ensemble, members } = situation;
   if (ensemble.settings.elections !== 'manual' || ensemble.leader !== null) return [];
-  const running = members.filter(({ state, view }) => state === 'running' && view.standing === 'voter');
+  const running = members.filter(({ state, view }) => state === 'running' && view.membership === 'voter');
   if (running.length < majorityOf(ensemble.health.total) || running.some(({ view }) => view.report === null))
     return [];
   const position = (member: MemberFacts) => directoryOf(member, situation).position;
@@ -377,7 +376,7 @@ function replaceData(
 function restartStuck(situation: Inspected): readonly NextStep[] {
   const isUndecided = ({ findings }: MemberFacts) =>
     situation.quietMs >= patienceMs &&
-    findings.some(({ kind }) => kind === 'diverged' || kind === released.finding.diskError);
+    findings.some(({ kind }) => kind === 'diverged' || kind === 'diskError');
   const hasOwnProblem = ({ findings }: MemberFacts) =>
     Number(findings.some((finding) => findingImpact(finding) === 'members'));
   return situation.members

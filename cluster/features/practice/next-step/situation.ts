@@ -21,7 +21,7 @@ export interface EnsembleSituation {
 }
 
 export interface Component {
-  readonly what: Exclude<ComponentRepair['what'], 'configuration'>;
+  readonly component: Exclude<ComponentRepair['component'], 'configuration'>;
   /** The name of the client, if the fault affects only one. */
   readonly client?: DisplayText | undefined;
   readonly members: readonly number[];

@@ -4,7 +4,6 @@ import type { CommandInput, CommandName } from '#api/commands.ts';
 import { commandsFor, type FindingAction } from '#api/findings/actions.ts';
 import type { NextStep } from '#api/recovery/next-step.ts';
 import { shellQuote } from '#base/command-text.ts';
-import { released } from '#base/released-names.ts';
 import { type DisplayText, joinText } from '#i18n/message.ts';
 import { nextStepMessages as messages } from '#i18n/messages/next-step.en.ts';
 import type { Component, MemberFacts } from './situation.ts';
@@ -48,7 +47,7 @@ export function campaign(member: number): NextStep {
 
 export function changeMembership(kind: 'replace' | 'remove', member: number, why: DisplayText): NextStep {
   const change = { kind, member };
-  const calls = [call(released.command.changeStart, { change }, change)];
+  const calls = [call('change.start', { change }, change)];
   return step(kind, { member, title: messages[kind]({ member }), why, calls });
 }
 
@@ -67,17 +66,17 @@ const componentTexts = {
   disk: [messages.repairDisk, messages.repairDiskWhy],
   clock: [messages.repairClock, messages.repairClockWhy],
   load: [messages.repairLoad, messages.repairLoadWhy],
-  [released.component.removedMembers]: [messages.repairStrays, messages.repairStraysWhy],
-} as const satisfies Record<Component['what'], unknown>;
+  removedMembers: [messages.repairRemovedMembers, messages.repairRemovedMembersWhy],
+} as const satisfies Record<Component['component'], unknown>;
 
-export function repair({ what, members, client }: Component): NextStep {
+export function repair({ component, members, client }: Component): NextStep {
   const member = members.length === 1 ? (members[0] ?? null) : null;
-  const [title, why] = componentTexts[what];
+  const [title, why] = componentTexts[component];
   return step('repair', {
     member,
     title: client === undefined ? title({ who: nameMembers(members) }) : messages.repairClient({ client }),
     why: client === undefined ? why : messages.repairClientWhy,
-    calls: [call(released.command.componentRepair, { what, member }, { kind: 'repair', what, member })],
+    calls: [call('component.repair', { component, member }, { kind: 'repair', component, member })],
   });
 }
 

@@ -9,7 +9,7 @@ export function afterForcedRecovery(
   { outcome, nowMs }: { readonly outcome: RecoveryOutcome; readonly nowMs: number },
 ): EnsembleRecord {
   const { survivor, term } = outcome;
-  const lost = record.members.filter(({ id, standing }) => id !== survivor && standing !== 'lost');
+  const lost = record.members.filter(({ id, membership }) => id !== survivor && membership !== 'lost');
   const tombstones: Tombstone[] = lost.map(({ id, incarnation }) => ({
     member: id,
     incarnation,
@@ -19,7 +19,7 @@ export function afterForcedRecovery(
   }));
   const members = record.members.map((member) => ({
     ...member,
-    standing: member.id === survivor ? ('voter' as const) : ('lost' as const),
+    membership: member.id === survivor ? ('voter' as const) : ('lost' as const),
   }));
   // Any pending membership change is obsolete.
   return {

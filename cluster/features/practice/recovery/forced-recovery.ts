@@ -7,7 +7,6 @@
 import type { ApiError } from '#api/errors.ts';
 import type { RecoveryOutcome, RecoveryPlan, RecoveryPreview } from '#api/recovery/recovery.ts';
 import type { PermittedRollback } from '#api/workload/workload.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { deleteBootRecord } from '#control/supervisor/boot-record.ts';
 import { memberFolders } from '#control/supervisor/data-folder.ts';
@@ -38,7 +37,7 @@ export async function forceQuorumRecovery(
   if (plan?.id !== id) return fail(refusedRecovery(refusals[0] ?? recoveryErrors.planOutdated({ id })));
   const { event } = environment;
   const member = plan.survivor;
-  event({ kind: released.event.recoveryStarted, level: 'warn', member, facts: { plan: id } });
+  event({ kind: 'recoveryStarted', level: 'warn', member, facts: { plan: id } });
   const fromMs = Date.now();
   const outcome = await execute(environment, plan);
   if (outcome.ok) {
@@ -52,7 +51,7 @@ export async function forceQuorumRecovery(
 
 /** Describes the zxids that the member's log contains. */
 function retainedZxids(
-  { survey: scan }: RecoveryPreview,
+  { scan }: RecoveryPreview,
   member: number,
 ): Pick<PermittedRollback, 'zxid' | 'termEnds'> {
   const directory = scan.members.find((candidate) => candidate.member === member)?.directory;

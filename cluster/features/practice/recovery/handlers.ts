@@ -1,7 +1,6 @@
 /** Command handlers for manual recovery and the archive. */
 
 import { epochOf } from '#api/history/log-ranges.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok } from '#base/result.ts';
 import type { Handlers } from '#control/console-server/handlers.ts';
 import { copiesErrors } from '#i18n/messages/copies.en.ts';
@@ -11,11 +10,11 @@ const notOpen = async () => fail(copiesErrors.notOpen());
 
 export function recoveryHandlers(recovery: RecoveryService) {
   return {
-    [released.command.recoveryInspect]: () => recovery.scan(),
+    'recovery.inspect': () => recovery.scan(),
     'recovery.plan': ({ survivor }) => recovery.plan(survivor),
-    [released.command.recoveryPlanRebuild]: (request) => recovery.planRebuild(request),
-    [released.command.recoveryRebuild]: (request) => recovery.rebuild(request),
-    [released.command.directoryModify]: (action) => recovery.editDirectory(action),
+    'recovery.planRebuild': (request) => recovery.planRebuild(request),
+    'recovery.rebuild': (request) => recovery.rebuild(request),
+    'directory.modify': (action) => recovery.editDirectory(action),
     'recovery.read': async () => ok([...recovery.confirmations]),
     'recovery.vouch': async (confirmation) => ok(recovery.setConfirmation(confirmation)),
     'recovery.run': ({ plan }) => recovery.run(plan),

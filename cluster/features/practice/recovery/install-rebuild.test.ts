@@ -18,7 +18,7 @@ import { commitRebuild, finishRebuild, rebuildFolders } from './install-rebuild.
 
 let path: string;
 beforeEach(() => {
-  path = mkdtempSync(join(tmpdir(), 'muster-refounding-'));
+  path = mkdtempSync(join(tmpdir(), 'muster-rebuild-'));
   for (const id of [1, 2, 3]) {
     for (const [folder, content] of [
       [memberFolders(path, id).data, 'old'],

@@ -2,15 +2,14 @@
  * Crash-safe installation of a rebuilt ensemble. A job stages all files, and renaming the folder commits
  * them.
  *
- *   refounding.draft/    incomplete; discarded at startup
- *   refounding/          committed; installation resumes after a crash
+ *   rebuild.draft/    incomplete; discarded at startup
+ *   rebuild/          committed; installation resumes after a crash
  *     ensemble.json      the new ensemble record
  *     <id>/              a member's new data directory
  */
 
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { deleteBootRecord } from '#control/supervisor/boot-record.ts';
 import {
@@ -36,8 +35,8 @@ export interface RebuildFolders {
 
 export function rebuildFolders(path: string): RebuildFolders {
   return {
-    draft: join(path, `${released.rebuild.operation}.draft`),
-    ready: join(path, released.rebuild.operation),
+    draft: join(path, `rebuild.draft`),
+    ready: join(path, 'rebuild'),
   };
 }
 

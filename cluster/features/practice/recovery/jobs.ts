@@ -55,7 +55,7 @@ export const recoveryJobs = defineJobs({
     output: recoveryPreview,
   },
   /** Scans the directories of ZooKeeper servers, which may be running. */
-  surveyServers: { input: z.object({ dataFolder }), output: recoveryScan },
+  scanServers: { input: z.object({ dataFolder }), output: recoveryScan },
   /** Simulates a manual edit of a stopped member's data directory. */
   actOnDirectory: {
     isUninterruptible: true,

@@ -3,7 +3,6 @@
 import type { MemberView } from '#api/ensemble/ensemble.ts';
 import type { ApiError } from '#api/errors.ts';
 import type { RebuildSource, RebuildSummary } from '#api/recovery/recovery.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { nextChangeOrPoll } from '#control/supervisor/environment.ts';
 import { recordSaveFailed } from '#control/supervisor/failures.ts';
@@ -35,7 +34,7 @@ export async function rebuildEnsemble(environment: RecoveryEnvironment, request:
   if (preview.value.plan !== request.plan) return fail(refusedRecovery(rebuildPlanChanged(request.plan)));
   const { event } = environment;
   event({
-    kind: released.event.rebuildStarted,
+    kind: 'rebuildStarted',
     level: 'warn',
     member: null,
     facts: { zxid: preview.value.zxid },
@@ -44,14 +43,14 @@ export async function rebuildEnsemble(environment: RecoveryEnvironment, request:
   if (outcome.ok) {
     const { zxid, znodes, term } = outcome.value;
     event({
-      kind: released.event.rebuildFinished,
+      kind: 'rebuildFinished',
       level: 'info',
       member: null,
       facts: { zxid, znodes, term },
     });
   } else {
     const facts = { reason: outcome.error.what };
-    event({ kind: released.event.rebuildFailed, level: 'error', member: null, facts });
+    event({ kind: 'rebuildFailed', level: 'error', member: null, facts });
   }
   return outcome;
 }

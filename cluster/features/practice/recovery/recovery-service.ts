@@ -13,7 +13,6 @@ import {
   type RecoveryPreview,
   type RecoveryScan,
 } from '#api/recovery/recovery.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { JobInput } from '#control/jobs/jobs.ts';
 import type { DisplayText } from '#i18n/message.ts';
@@ -54,12 +53,12 @@ export class RecoveryService {
     const { offline, ensembleStore } = this.#environment;
     if (this.#hasServerFiles)
       return offline.run(
-        recoveryJobs.surveyServers,
+        recoveryJobs.scanServers,
         { dataFolder: ensembleStore.path },
         { timeoutMs: planTimeoutMs },
       );
     const preview = await this.#plan(null);
-    return preview.ok ? ok(preview.value.survey) : preview;
+    return preview.ok ? ok(preview.value.scan) : preview;
   }
 
   plan(survivor: number | null): Promise<Result<RecoveryPreview, ApiError>> {
@@ -120,13 +119,13 @@ export class RecoveryService {
   /** Reports that startup completed a rebuild left unfinished by the previous supervisor. */
   reportResumedRebuild(): void {
     const facts = { interrupted: true };
-    this.#environment.event({ kind: released.event.rebuildFinished, level: 'warn', member: null, facts });
+    this.#environment.event({ kind: 'rebuildFinished', level: 'warn', member: null, facts });
   }
 
   /** Drills only: simulates a manual, possibly destructive, edit of a member's files. */
   async editDirectory(action: DirectoryAction): Promise<Result<{ readonly what: DisplayText }, ApiError>> {
     const { isClosing, drill, memberProcesses, offline, ensembleStore, event } = this.#environment;
-    const { member, act: kind } = action;
+    const { member, operation: kind } = action;
     if (isClosing()) return fail(supervisorErrors.shuttingDown());
     if (drill === null) return fail(onlyInDrills());
     const missing =

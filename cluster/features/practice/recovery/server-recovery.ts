@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import type { Outcome } from '#api/errors.ts';
 import type { CopiesComparison } from '#api/outage/data-copies.ts';
 import type { RebuildSummary } from '#api/recovery/recovery.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok } from '#base/result.ts';
 import { copiesErrors } from '#i18n/messages/copies.en.ts';
 import { versionFolder } from '#zookeeper-files/input/data-files.ts';
@@ -46,8 +45,8 @@ export async function recoverServers(
   if (plan?.id !== request.plan) return fail(copiesErrors.planChanged({ id: request.plan }));
   const { zxid, znodes, epoch: term } = plan;
   const member = request.survivor;
-  const operation = member === null ? released.rebuild.operation : 'recovery';
-  event({ kind: `${operation}Begun`, level: 'warn', member, facts: { zxid } });
+  const operation = member === null ? 'rebuild' : 'recovery';
+  event({ kind: `${operation}Started`, level: 'warn', member, facts: { zxid } });
   const fromMs = Date.now();
   const replaced = await replaceServerFiles(environment, servers.value, async () => {
     const written = await run(plan.id);

@@ -70,7 +70,7 @@ export class LocalTimeline {
   /** The voters that run and are not suspended. One that only fails to report is included. */
   runningVoters({ members }: EnsembleView): readonly MemberView[] {
     return members.filter(
-      ({ id, standing }) => standing === 'voter' && !absent.has(this.lanes.stateOf(id)?.state ?? 'down'),
+      ({ id, membership }) => membership === 'voter' && !absent.has(this.lanes.stateOf(id)?.state ?? 'down'),
     );
   }
 
@@ -111,7 +111,7 @@ export class LocalTimeline {
     this.#isStarting &&= state !== 'available' && atMs - this.lanes.recorded(atMs).fromMs < startMsMax;
     const stalledSinceMs = this.#stalledSinceMs(view);
     const running = view.members.filter(
-      ({ id, standing }) => standing === 'voter' && !absent.has(members.get(id)?.value.state ?? 'down'),
+      ({ id, membership }) => membership === 'voter' && !absent.has(members.get(id)?.value.state ?? 'down'),
     );
     // A leader steps down before its suspended followers count as silent, so a known stop can begin earlier.
     const lacksQuorum = running.length < majorityOf(view.health.total);
@@ -233,10 +233,10 @@ export class LocalTimeline {
   }
 }
 
-function roleOf({ report, standing }: MemberView): Omit<MemberState, 'condition'> {
+function roleOf({ report, membership }: MemberView): Omit<MemberState, 'condition'> {
   if (report?.role === 'leader') return { state: 'leader', term: report.term };
   if (report?.role !== 'follower' || report.leader === null) return { state: 'electing', term: null };
-  return { state: standing === 'voter' ? 'follower' : 'learner', term: report.term };
+  return { state: membership === 'voter' ? 'follower' : 'learner', term: report.term };
 }
 
 /** Whether the member's links work in both directions to `other`. */
@@ -251,7 +251,7 @@ export function reaches({ id, blocked }: MemberView, other: number, { health }: 
 }
 
 function isCutOff(member: MemberView, view: EnsembleView): boolean {
-  const voters = view.members.filter(({ standing }) => standing === 'voter');
+  const voters = view.members.filter(({ membership }) => membership === 'voter');
   const reached = voters.filter(({ id }) => reaches(member, id, view)).length;
   return reached < voters.length && reached < majorityOf(voters.length);
 }
@@ -261,7 +261,7 @@ function availabilityOf(view: EnsembleView, states: Observation['members']): Ava
   const stateOf = (id: number) => states.get(id)?.value ?? unknownMember;
   const leader = view.members.find(({ id }) => id === view.leader);
   const candidates = view.members
-    .filter(({ id, standing }) => standing === 'voter' && !absent.has(stateOf(id).state))
+    .filter(({ id, membership }) => membership === 'voter' && !absent.has(stateOf(id).state))
     .filter(({ id }) => leader === undefined || reaches(leader, id, view))
     .map(({ id }) => stateOf(id));
   const needed = majorityOf(view.health.total);

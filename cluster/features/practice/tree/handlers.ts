@@ -26,7 +26,7 @@ export function treeHandlers(
       return types.ok ? ok([...types.value]) : types;
     },
     'tree.search': (input) => tree.search(input),
-    'tree.survey': ({ paths }) => tree.scan(paths),
+    'tree.scan': ({ paths }) => tree.scan(paths),
     'tree.planCopy': (input) => tree.planCopy(input),
     'znode.delete': async (input) => {
       const removed = await znodes.remove(input);

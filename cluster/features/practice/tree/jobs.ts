@@ -19,7 +19,7 @@ export const treeJobs = defineJobs({
     input: measurement.extend({ source: jobSource }),
     output: treeUsage,
   },
-  surveyTree: {
+  scanTree: {
     input: z.object({ live: ensembleSource, paths: z.array(z.string()) }),
     output: subtreeScan,
   },

@@ -94,7 +94,7 @@ export class TreeService {
 
   async scan(paths: readonly string[]): Outcome<SubtreeScan> {
     const { sources } = this.#options.backups;
-    return sources.run(treeJobs.surveyTree, { live: await sources.current(), paths: [...paths] });
+    return sources.run(treeJobs.scanTree, { live: await sources.current(), paths: [...paths] });
   }
 
   planCopy(request: CopyPreviewRequest): Outcome<RestorePlan> {

@@ -107,7 +107,7 @@ describe.skipIf(!findApache().ok)('a connection to Apache ZooKeeper', () => {
     await expect
       .poll(async () => unwrap(await run('tree.progress', { id, after: 0 })), pollOptions)
       .toMatchObject({ state: 'done', hits: [{ path: '/app', inValue: { found: 'one' } }] });
-    const scan = unwrap(await run('tree.survey', { paths: ['/app'] }));
+    const scan = unwrap(await run('tree.scan', { paths: ['/app'] }));
     expect(scan).toMatchObject({ znodes: 2, ephemerals: 1, owners: [{ session, znodes: 1 }] });
     const work = unwrap(
       await run('tree.begin', { kind: 'delete', paths: ['/app'], seen: scan.zxid, withBackup: false }),

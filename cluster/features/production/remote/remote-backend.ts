@@ -106,7 +106,7 @@ function openFeed(
       return openConnectionFeed(services, sink);
     case 'workload':
       return openWorkloadFeed(services.gameDay, sink);
-    case 'timeline':
+    case 'events':
       return openEventFeed(view.after, { supervisor: services.ensemble, sink });
     case 'metrics':
       return openMetricsFeed(services.ensemble.monitor.metrics, sink);

@@ -25,8 +25,8 @@ export function openEventFeed(
     if (as === 'delta' && events.length === 0) return;
     const isSent =
       as === 'delta' && missed === 0
-        ? sink.delta({ view: 'timeline', events })
-        : sink.snapshot({ view: 'timeline', events, missed });
+        ? sink.delta({ view: 'events', events })
+        : sink.snapshot({ view: 'events', events, missed });
     if (isSent) lastSent = events.at(-1)?.sequence ?? lastSent;
   }
 

@@ -65,10 +65,11 @@ export class ServerFileReader implements StorageReader {
     }));
   }
 
-  findInLog({ member, place }: CommandInput<'log.find'>): CommandResult<'log.find'> {
+  findInLog({ member, position }: CommandInput<'log.find'>): CommandResult<'log.find'> {
     return this.#read(member, async ({ log, summary }) => {
-      if (place.kind === 'time') return { member: summary.member, index: await log.firstSince(place.timeMs) };
-      const zxid = Number(place.zxid);
+      if (position.kind === 'time')
+        return { member: summary.member, index: await log.firstSince(position.timeMs) };
+      const zxid = Number(position.zxid);
       return { member: summary.member, index: includesIndex(log.ranges, zxid) ? zxid : null };
     });
   }

@@ -33,8 +33,8 @@ export function memberStorageReader(environment: InspectionEnvironment): Storage
       const response = await queryMember(environment, member, { kind: 'searchLog', search });
       return response.ok ? ok(response.value.result.found) : response;
     },
-    async findInLog({ member, place }) {
-      const response = await queryMember(environment, member, { kind: 'findInLog', locator: place });
+    async findInLog({ member, position }) {
+      const response = await queryMember(environment, member, { kind: 'findInLog', locator: position });
       return response.ok
         ? ok({ member: response.value.member, index: response.value.result.index })
         : response;

@@ -1,6 +1,5 @@
 /** Downsamples metrics to their mean, or to their maximum where a mean would hide spikes. */
 import type { Metric } from '#api/history/metrics.ts';
-import { released } from '#base/released-names.ts';
 import type { MetricValue } from './series.ts';
 
 const peakMetrics: ReadonlySet<Metric> = new Set<Metric>([
@@ -12,7 +11,7 @@ const peakMetrics: ReadonlySet<Metric> = new Set<Metric>([
   'term',
   'lag',
   'loopLag',
-  released.metric.clientFailures,
+  'clientFailures',
   'clientWriteP99',
   'clientWriteP999',
   'clientReadP99',

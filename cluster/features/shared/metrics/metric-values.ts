@@ -6,7 +6,6 @@ import type { MemberReport, MemberView } from '#api/ensemble/ensemble.ts';
 import type { Lag } from '#api/ensemble/lag.ts';
 import type { ClientMetric, MemberMetric } from '#api/history/metrics.ts';
 import type { WorkloadSecond } from '#api/workload/workload.ts';
-import { released } from '#base/released-names.ts';
 import type { MetricValue } from './series.ts';
 
 /** Older reports are stale. Members report five times per second. */
@@ -72,7 +71,7 @@ export function clientMetricValues({ writes, reads }: WorkloadSecond): readonly 
   const values: Readonly<Record<ClientMetric, number | null>> = {
     clientWrites: writes.ok,
     clientReads: reads.ok,
-    [released.metric.clientFailures]: writes.failed + writes.unknown + reads.failed + reads.unknown,
+    clientFailures: writes.failed + writes.unknown + reads.failed + reads.unknown,
     clientWriteP50: writes.p50Ms,
     clientWriteP99: writes.p99Ms,
     clientWriteP999: writes.p999Ms,

@@ -83,7 +83,7 @@ it('filters by member, level and text, and rejects an unknown member', async () 
 it('shows crash output, damaged lines and lines without a sentence', async () => {
   append(
     '1/log/member.log',
-    '{"at":"1970-01-01T00:00:01Z","level":"warn","event":"tailCut","bytes":3}\n{"at":"19\n',
+    '{"at":"1970-01-01T00:00:01Z","level":"warn","event":"logTruncated","bytes":3}\n{"at":"19\n',
   );
   utimesSync(append('1/log/output.log', 'Error: \u001b[2J\n    at main'), 5, 5);
   expect((await read()).entries).toMatchObject([

@@ -9,7 +9,7 @@ export function workloadHandlers(workload: WorkloadService) {
   return {
     'workload.start': async ({ path, ...request }) =>
       path === undefined ? workload.start(request) : fail(gameDayErrors.pathIsRemoteOnly()),
-    'workload.stop': ({ cuts }) => workload.stop(cuts),
+    'workload.stop': ({ permittedLosses }) => workload.stop(permittedLosses),
     'workload.refresh': async () => workload.refresh(),
     'workload.read': async () => ok(workload.view()),
     'workload.control': (action) => workload.control(action),

@@ -13,7 +13,6 @@ import {
   workloadSecondsKept,
 } from '#api/workload/workload.ts';
 import { unreachable } from '#base/assert.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { Stop } from '#base/scope.ts';
 import type { NewEvent } from '#control/supervisor/event-history.ts';
@@ -123,8 +122,7 @@ export class WorkloadService {
       remote,
       readBarrier: target.readBarrier(),
     });
-    const unfollow =
-      request.serverList === released.serverList.dynamic ? this.#followServers(connect) : () => undefined;
+    const unfollow = request.serverList === 'dynamic' ? this.#followServers(connect) : () => undefined;
     const response = await started;
     if (!response.ok || response.value.kind !== 'begun') {
       unfollow();

@@ -4,7 +4,6 @@ import { useId, useState } from 'react';
 import type { Diagnosis, DrillRunView } from '#api/drills/drills.ts';
 import { mistakePrices } from '#api/drills/drills.ts';
 import { type IncidentCause, incidentCause } from '#api/drills/incident-causes.ts';
-import { released } from '#base/released-names.ts';
 import { readAnswer } from '#drills/answers/read-answer.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
@@ -33,7 +32,7 @@ export function DiagnosisForm({
   const [cause, setCause] = useState<IncidentCause | null>(null);
   const [setting, setSetting] = useState('');
   const answer = solved ?? (cause === null ? null : { cause, members: [...members] });
-  const asksSetting = solved !== null || cause === released.cause.misconfiguration;
+  const asksSetting = solved !== null || cause === 'misconfiguration';
   const namedSetting = asksSetting ? setting.trim() : '';
   const isComplete = answer !== null && (solved === null || namedSetting !== '');
   const offered = run.causes ?? incidentCause.options;

@@ -2,7 +2,6 @@
 
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { hexId } from '#base/ids.ts';
-import { released } from '#base/released-names.ts';
 import { type DisplayText, isDisplayText, termText } from '#i18n/message.ts';
 import type { NumberFormats } from '#renderer/format/numbers.ts';
 import type { Translate } from '#renderer/i18n/translate.ts';
@@ -85,7 +84,7 @@ const serverTextFacts = new Set(['reason', 'problem', 'what', 'done']);
 /** Facts that repeat the event's summary or add nothing to it. */
 const omittedFacts: Partial<Record<EnsembleEvent['kind'], readonly string[]>> = {
   treeRestored: ['path'],
-  [released.event.changeStarted]: ['step'],
+  changeStarted: ['step'],
   changeFinished: ['step'],
   recoveryStep: ['step'],
 };

@@ -1,12 +1,11 @@
 /** Maps an event to the related screen. */
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
-import { released } from '#base/released-names.ts';
 import { entryRoutes, type Route } from '#renderer/store/route.ts';
 
 const screens: Partial<Record<EnsembleEvent['kind'], Route>> = {
   faultInjected: entryRoutes.faults,
   faultHealed: entryRoutes.faults,
-  [released.event.healFailed]: entryRoutes.faults,
+  healFailed: entryRoutes.faults,
   faultsCleared: entryRoutes.faults,
   healed: entryRoutes.faults,
   settingsChanged: entryRoutes.settings,
@@ -22,13 +21,13 @@ const screens: Partial<Record<EnsembleEvent['kind'], Route>> = {
   backupFailed: entryRoutes.backups,
   restoreStopped: entryRoutes.backups,
   directoryChanged: entryRoutes.recovery,
-  [released.event.recoveryStarted]: entryRoutes.recovery,
+  recoveryStarted: entryRoutes.recovery,
   recoveryStep: entryRoutes.recovery,
   recoveryFinished: entryRoutes.recovery,
   recoveryFailed: entryRoutes.recovery,
-  [released.event.rebuildStarted]: entryRoutes.recovery,
-  [released.event.rebuildFinished]: entryRoutes.recovery,
-  [released.event.rebuildFailed]: entryRoutes.recovery,
+  rebuildStarted: entryRoutes.recovery,
+  rebuildFinished: entryRoutes.recovery,
+  rebuildFailed: entryRoutes.recovery,
 };
 
 const restoreRoute: Route = { screen: 'backups', backup: null, restoring: { path: '/', before: null } };
@@ -45,11 +44,10 @@ const logEvents: ReadonlySet<EnsembleEvent['kind']> = new Set([
 export function eventRoute({ kind, member, facts, finding }: EnsembleEvent): Route {
   const { path, index } = facts;
   // Deleted znodes cannot be opened, so link to the restore view.
-  if (kind === 'treeDeleted' || finding?.kind === released.finding.znodesDeleted) return restoreRoute;
+  if (kind === 'treeDeleted' || finding?.kind === 'znodesDeleted') return restoreRoute;
   if (typeof path === 'string' && path.startsWith('/')) return { screen: 'znodes', path };
   if (logEvents.has(kind) && typeof index === 'number' && index > 0) return { screen: 'log', index, member };
-  if (kind === 'compacted' || kind === released.event.logTruncated)
-    return { screen: 'log', index: null, member };
+  if (kind === 'compacted' || kind === 'logTruncated') return { screen: 'log', index: null, member };
   if (kind === 'autopilotActed' && member === null)
     return { screen: 'settings', section: 'recovery', find: null };
   return screens[kind] ?? { screen: 'overview', member };

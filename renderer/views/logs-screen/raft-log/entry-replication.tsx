@@ -34,7 +34,7 @@ export function CommitStatus(props: {
   readonly hasConflict: boolean;
 }) {
   const t = useTranslate();
-  const voters = props.cells.filter(([column]) => 'standing' in column && column.standing === 'voter');
+  const voters = props.cells.filter(([column]) => 'membership' in column && column.membership === 'voter');
   // Files do not record which transactions were committed.
   if (voters.length === 0) return null;
   const majority = majorityOf(voters.length);

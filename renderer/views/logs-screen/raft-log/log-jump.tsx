@@ -30,7 +30,7 @@ export function LogJump({ onGo }: { readonly onGo: (index: number) => void }) {
     if (target.kind === 'index') return onGo(target.index);
     // The leader's files may lack a transaction that another server has.
     if (target.kind === 'zxid' && isLogged(log, Number(target.zxid))) return onGo(Number(target.zxid));
-    const found = await sendCommand('log.find', { member: null, place: target });
+    const found = await sendCommand('log.find', { member: null, position: target });
     if (!found.ok) setProblem('log.jumpFailed');
     else if (found.value.index === null) setProblem('log.jumpNotFound');
     else onGo(found.value.index);

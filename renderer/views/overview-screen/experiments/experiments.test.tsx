@@ -129,7 +129,7 @@ describe('the experiments', () => {
   ])('%s', async (_title, lastCauseAtMs, count) => {
     const sentences = ['The network was cut.', 'The service has stopped.'];
     const failure = { id: 1, atMs: noon - 1_000, lastCauseAtMs, isOver: false, sentences };
-    scripted.server.responses.set('explanation.list', [failure]);
+    scripted.server.responses.set('account.list', [failure]);
     await open();
     await click(/Lose the quorum/);
     expect(screen.queryAllByText('The network was cut.')).toHaveLength(count);
@@ -248,7 +248,7 @@ it('explains a failure from any source, steps through it and offers its repair',
   };
   await open();
   await scripted.updateServer((server) => {
-    server.responses.set('explanation.list', [failure]).set('explanation.show', failure);
+    server.responses.set('account.list', [failure]).set('account.show', failure);
     server.responses.set('recovery.next', startStep);
     server.events.push(sampleEvent(3, { kind: 'memberKilled', member: 2 }));
     server.updateMember(2, { process: { kind: 'stopped' } });
@@ -307,7 +307,7 @@ it('keeps an earlier loss in view, with its account one click away', async () =>
     hasUndismissedLoss: true,
     isChanging: false,
   };
-  scripted.server.responses.set('explanation.dismiss', null).set('explanation.list', [
+  scripted.server.responses.set('account.dismiss', null).set('account.list', [
     { id: 1, atMs: noon, isOver: true, sentences: ['The disks failed.'], account },
     { id: 2, atMs: noon, isOver: true, sentences: ['A member stalled.'] },
   ]);
@@ -338,7 +338,7 @@ describe('the account', () => {
     const state = { endedAtMs: hash === '' ? noon : null, hasUndismissedLoss: false, isChanging: false };
     const answers = { service: '', data: '', clients: '' };
     const account = { ...lists, ...state, answers, summary: { ...summary, ...change } };
-    scripted.server.responses.set('explanation.list', [
+    scripted.server.responses.set('account.list', [
       { id: 1, atMs: laneFaultMs, isOver: true, sentences: [], account },
     ]);
     await open(hash);

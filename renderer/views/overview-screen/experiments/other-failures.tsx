@@ -73,9 +73,9 @@ export function DismissButton({ failure }: { readonly failure: FailureAccount })
   const { read } = useOperations();
   return (
     <CommandButton
-      name="explanation.dismiss"
+      name="account.dismiss"
       input={{ id: failure.id }}
-      onDone={() => void read('explanation.list', { run: null })}
+      onDone={() => void read('account.list', { run: null })}
     >
       {t('account.dismiss')}
     </CommandButton>

@@ -3,7 +3,6 @@
 import { Ellipsis, Undo2 } from 'lucide-react';
 import type { FaultKind } from '#api/faults/faults.ts';
 import type { NextStep } from '#api/recovery/next-step.ts';
-import { released } from '#base/released-names.ts';
 import { termText } from '#i18n/message.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { IconButton } from '#renderer/ui/button.tsx';
@@ -13,7 +12,7 @@ import { CommandButton } from '../../shared/commands/command-button.tsx';
 import { NextStepView } from '../../shared/next-step/next-step-view.tsx';
 import { StartAgain } from '../../shared/next-step/start-again.tsx';
 
-const fileFaults: readonly FaultKind[] = ['deleteFiles', 'flipBits', released.fault.tornWrite];
+const fileFaults: readonly FaultKind[] = ['deleteFiles', 'flipBits', 'tornWrite'];
 
 export function RepairSection({ step }: { readonly step: NextStep }) {
   const t = useTranslate();

@@ -59,7 +59,7 @@ export function StepThroughDialog(props: {
 
 function LoadedSteps(input: { readonly run: string | null; readonly id: number }) {
   const t = useTranslate();
-  const { query, response } = useFreshQuery('explanation.show', input);
+  const { query, response } = useFreshQuery('account.show', input);
   if (response !== null) return <Steps failure={response} />;
   if (query.kind === 'failed')
     return (

@@ -29,7 +29,7 @@ export function TrafficStep() {
           changes
           tone="quiet"
           unavailable={workload === 'stopping' ? t('workload.verifying') : null}
-          onClick={() => void send({ cuts: [] })}
+          onClick={() => void send({ permittedLosses: [] })}
         >
           {t('repair.stopTraffic')}
         </Button>

@@ -26,7 +26,7 @@ export function GameDayPanel() {
       changes
       icon={<Square size="0.75rem" aria-hidden />}
       disabled={stopping.state.kind === 'running'}
-      onClick={() => void stopping.send({ cuts: [] })}
+      onClick={() => void stopping.send({ permittedLosses: [] })}
     >
       {t('workload.stop')}
     </Button>

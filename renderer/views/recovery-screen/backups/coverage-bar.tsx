@@ -93,7 +93,7 @@ function TimeTrack(props: {
   async function pick(event: MouseEvent<HTMLDivElement>): Promise<void> {
     const { left, width } = event.currentTarget.getBoundingClientRect();
     const timeMs = fullRange.fromMs + ((event.clientX - left) / width) * (fullRange.toMs - fullRange.fromMs);
-    const found = await sendCommand('log.find', { member: null, place: { kind: 'time', timeMs } });
+    const found = await sendCommand('log.find', { member: null, position: { kind: 'time', timeMs } });
     if (!found.ok || found.value.index === null) return;
     const { member, index } = found.value;
     const page = await sendCommand('log.read', { member, from: index, count: 1 });

@@ -40,7 +40,7 @@ export function RestoreScreen(props: {
             tone="warn"
             action={
               <a
-                href={routeHash({ screen: 'recovery', way: null, member: null })}
+                href={routeHash({ screen: 'recovery', method: null, member: null })}
                 className="font-medium whitespace-nowrap underline underline-offset-2"
               >
                 {t('nav.recovery')}

@@ -16,11 +16,11 @@ export function useFailures(): readonly FailureAccount[] {
   const isEnabled = useSelect(selectIsPractice);
   const isOpen = useSelect(
     ({ queries }) =>
-      selectQuery(queries, 'explanation.list', input).last?.value.some(
+      selectQuery(queries, 'account.list', input).last?.value.some(
         ({ isOver, account }) => account?.isChanging ?? !isOver,
       ) === true,
   );
-  const { query, refetch } = useQuery('explanation.list', input, {
+  const { query, refetch } = useQuery('account.list', input, {
     everyMs: isOpen ? pollMs : null,
     isEnabled,
   });
@@ -35,7 +35,7 @@ const none: readonly FailureAccount[] = [];
 
 /** The latest response to `useFailures`. A component that selects it renders only when an account changes. */
 export const selectFailures = ({ queries }: AppState) =>
-  selectQuery(queries, 'explanation.list', input).last?.value ?? none;
+  selectQuery(queries, 'account.list', input).last?.value ?? none;
 
 export const hasLostData = ({ account }: FailureAccount) =>
   account?.data.some(({ kind }) => kind !== 'discarded') === true;

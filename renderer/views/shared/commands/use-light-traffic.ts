@@ -23,7 +23,7 @@ export function useLightTraffic(): () => Promise<Failure | null> {
     if (ensemble.view === null || !isEnsembleServing(ensemble.view)) return null;
     if (workload.view?.state === 'running') {
       if ((workload.view.request?.profile ?? profile) === profile) return null;
-      const stopped = await sendCommand('workload.stop', { cuts: [] });
+      const stopped = await sendCommand('workload.stop', { permittedLosses: [] });
       if (!stopped.ok) return stopped.error;
     }
     const started = await sendCommand('workload.start', { ...lightTraffic, profile });

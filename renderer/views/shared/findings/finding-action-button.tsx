@@ -3,7 +3,6 @@ import { ArrowRight } from 'lucide-react';
 import type { ComponentRepair } from '#api/faults/faults.ts';
 import type { FindingAction } from '#api/findings/actions.ts';
 import { unreachable } from '#base/assert.ts';
-import { released } from '#base/released-names.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 import { entryRoutes, type RecoveryMethodName, type Route, routeHash } from '#renderer/store/route.ts';
@@ -20,8 +19,8 @@ export const repairLabels = {
   clock: 'recovery.repair.clock',
   configuration: 'recovery.repair.configuration',
   load: 'recovery.repair.load',
-  [released.component.removedMembers]: 'recovery.repair.removedMembers',
-} as const satisfies Record<ComponentRepair['what'], LabelKey>;
+  removedMembers: 'recovery.repair.removedMembers',
+} as const satisfies Record<ComponentRepair['component'], LabelKey>;
 
 /** `onLeave` is called when the action opens a dialog or another screen. */
 export function FindingActionButton(props: {
@@ -71,20 +70,14 @@ export function FindingActionButton(props: {
       );
     case 'promote':
       return (
-        <CommandButton
-          name={released.command.changeStart}
-          input={{ change: { kind: 'promote', member: action.member } }}
-        >
+        <CommandButton name="change.start" input={{ change: { kind: 'promote', member: action.member } }}>
           {t('recovery.action.promote', { member: action.member })}
         </CommandButton>
       );
     case 'repair':
       return (
-        <CommandButton
-          name={released.command.componentRepair}
-          input={{ what: action.what, member: action.member }}
-        >
-          {t(repairLabels[action.what])}
+        <CommandButton name="component.repair" input={{ component: action.component, member: action.member }}>
+          {t(repairLabels[action.component])}
         </CommandButton>
       );
     default: {
@@ -118,9 +111,9 @@ function destinationOf(action: Exclude<FindingAction, { readonly kind: DirectKin
   readonly route: Route;
   readonly label?: LabelKey;
 } {
-  const recovery = (way: RecoveryMethodName | null, member: number | null = null): Route => ({
+  const recovery = (method: RecoveryMethodName | null, member: number | null = null): Route => ({
     screen: 'recovery',
-    way,
+    method,
     member,
   });
   switch (action.kind) {
@@ -136,7 +129,7 @@ function destinationOf(action: Exclude<FindingAction, { readonly kind: DirectKin
     case 'recover':
       return { route: recovery('force'), label: 'recovery.method.force' };
     case 'rebuild':
-      return { route: recovery(released.rebuild.method), label: 'recovery.method.rebuild' };
+      return { route: recovery('rebuild'), label: 'recovery.method.rebuild' };
     case 'restoreBackup':
       return { route: entryRoutes.backups };
     case 'restoreZnodes':

@@ -57,9 +57,7 @@ it('says how many entries a member has discarded', async () => {
   const answers = { service: '', data: '', clients: '' };
   const state = { endedAtMs: 1, hasUndismissedLoss: false, isChanging: false };
   const account = { ...state, answers, data, events: [], clients: [], clientCount: 0 };
-  scripted.server.responses.set('explanation.list', [
-    { id: 1, atMs: 0, isOver: true, sentences: [], account },
-  ]);
+  scripted.server.responses.set('account.list', [{ id: 1, atMs: 0, isOver: true, sentences: [], account }]);
   await open();
   expect(screen.getByText('5 entries discarded').getAttribute('data-index')).toBe('101');
 });

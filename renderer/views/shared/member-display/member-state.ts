@@ -2,7 +2,6 @@
 import { engineTerms, unresponsiveAfterMs } from '#api/engine/engine-terms.ts';
 import type { EngineName } from '#api/engine/engines.ts';
 import type { EnsembleView, MemberView } from '#api/ensemble/ensemble.ts';
-import { released } from '#base/released-names.ts';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 
 export type MemberCondition =
@@ -58,7 +57,7 @@ export function livenessReferenceTime(
   nowMs: number,
 ): number {
   const newestMs = Math.max(0, ...members.map(({ reportedAtMs }) => reportedAtMs ?? 0));
-  const isConfirmed = health.reasons.some(({ kind }) => kind === released.finding.memberUnresponsive);
+  const isConfirmed = health.reasons.some(({ kind }) => kind === 'memberUnresponsive');
   return isConfirmed || nowMs - newestMs > deliveryLagMaxMs
     ? nowMs
     : Math.min(nowMs, newestMs + unresponsiveAfterMs - reportSpreadMaxMs);

@@ -32,7 +32,7 @@ interface Props {
 
 export function DeleteSubtrees({ paths, onClose }: Props) {
   const t = useTranslate();
-  const { state, send } = useCommand('tree.survey');
+  const { state, send } = useCommand('tree.scan');
   const pathsKey = paths.join('\n');
   useEffect(() => {
     void send({ paths: pathsKey.split('\n') });

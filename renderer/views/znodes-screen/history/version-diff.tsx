@@ -4,7 +4,6 @@ import { useEffect, useState } from 'react';
 import type { EncodedBytes } from '#api/bytes.ts';
 import { opensToEveryone } from '#api/tree/acl.ts';
 import type { PastChange, ZnodeHistory } from '#api/tree/znode-commands.ts';
-import { released } from '#base/released-names.ts';
 import { decompressData } from '#renderer/bridge/compression.ts';
 import type { Content } from '#renderer/format/value-content.ts';
 import { detectContent } from '#renderer/format/value-content.ts';
@@ -129,7 +128,7 @@ function RevertButton(props: {
   const { path } = history;
   const isEdited = useSelect((state) => state.drafts.has(path));
   const aclAfter = async ({ zxid }: PastChange) => {
-    const past = await sendCommand(released.command.znodeGetAt, { path, zxid });
+    const past = await sendCommand('znode.getAt', { path, zxid });
     return (past.ok && past.value?.acl) || null;
   };
   /** The last ACL of the znode, unless that would open a value that was protected. */
@@ -216,13 +215,11 @@ function usePastContent(version: PastVersion | null): PastContent {
     if (version === null || version.isMissing) settle({ kind: 'read', content: null });
     else if (version.data !== null) void decodeContent(version.data).then(settle);
     else
-      void sendCommand(released.command.znodeGetAt, { path: version.path, zxid: version.zxid }).then(
-        async (response) => {
-          if (!response.ok) return settle({ kind: 'failed', failure: response.error });
-          if (response.value === null) return settle({ kind: 'read', content: null });
-          settle(await decodeContent(response.value.data));
-        },
-      );
+      void sendCommand('znode.getAt', { path: version.path, zxid: version.zxid }).then(async (response) => {
+        if (!response.ok) return settle({ kind: 'failed', failure: response.error });
+        if (response.value === null) return settle({ kind: 'read', content: null });
+        settle(await decodeContent(response.value.data));
+      });
     return () => {
       isCurrent = false;
     };

@@ -113,7 +113,7 @@ it.each([
 ])(
   'says whether the deletion of a leaf can be undone (%s), and keeps its warning visible',
   async (undo, text, rule) => {
-    scripted.server.responses.set('tree.survey', {
+    scripted.server.responses.set('tree.scan', {
       zxid: '9',
       subtrees: [],
       znodes: 1,

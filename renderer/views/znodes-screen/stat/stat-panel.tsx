@@ -89,7 +89,7 @@ function LogLink({ zxid }: { readonly zxid: string }) {
   const { navigate } = useOperations();
   const find = useCommand('log.find');
   const openEntry = async () => {
-    const found = await find.send({ member: null, place: { kind: 'zxid', zxid } });
+    const found = await find.send({ member: null, position: { kind: 'zxid', zxid } });
     if (found.ok && found.value.index !== null)
       navigate({ screen: 'log', index: found.value.index, member: null });
   };

@@ -110,7 +110,7 @@ describe('a peer link', () => {
 
   it('keeps the other direction open during a one-way cut, but completes no new connection', async () => {
     const [one, two] = await open();
-    inject({ kind: 'cutOneWay', direction: 'from' });
+    inject({ kind: 'oneWayPartition', direction: 'from' });
     two.socket.write('ping');
     one.socket.write('ack');
     await dial('1>2 quorum');
@@ -169,7 +169,7 @@ describe('a peer link', () => {
 
   it('reports an idle link as live, a cut direction as silent and a delay as round trip time', async () => {
     const linkAt = (id: number) => network.linksOf(id)[0];
-    inject({ kind: 'cutOneWay', direction: 'to' });
+    inject({ kind: 'oneWayPartition', direction: 'to' });
     await eventually(
       'only server 2 receives nothing',
       () => (linkAt(2)?.heardMsAgo ?? 0) > 600 && (linkAt(1)?.heardMsAgo ?? 600) < 300,
@@ -191,7 +191,7 @@ describe('client links', () => {
     const sessions = [await open('proxy'), await open('proxy')];
     for (const [client] of sessions) client.socket.write('\0');
     await eventually('the sessions start', () => sessions.every(([, server]) => server.text === '\0'));
-    inject({ kind: 'clientLinks', how: 'cut', clients: 0.5 });
+    inject({ kind: 'clientLinks', mode: 'cut', clients: 0.5 });
     for (const [client] of sessions) client.socket.write('ping');
     const [word, server] = await open('proxy');
     word.socket.end('ruok');

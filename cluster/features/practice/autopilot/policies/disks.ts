@@ -1,6 +1,5 @@
 /** Autopilot policies for slow and full disks. */
 import { findingText } from '#api/findings/findings.ts';
-import { released } from '#base/released-names.ts';
 import { autopilotMessages } from '#i18n/messages/autopilot.en.ts';
 import { type Advice, findingsOfKind, type Policy, type PolicyContext } from '../policy.ts';
 import { selectSuccessor } from '../successor.ts';
@@ -29,8 +28,7 @@ function transferAdvice(context: PolicyContext): readonly Advice[] {
   if (slow === undefined) return [];
   const transfers = context.history.filter(({ action }) => action.kind === 'transfer');
   const recent = transfers.filter(
-    ({ policy, atMs }) =>
-      policy === released.policy.drainSlowDisk && context.nowMs - atMs < transfersWithinMs,
+    ({ policy, atMs }) => policy === 'drainSlowDisk' && context.nowMs - atMs < transfersWithinMs,
   );
   const isTooSoon = context.nowMs - (transfers.at(-1)?.atMs ?? 0) < transferPauseMs;
   const successor = selectSuccessor(context);
@@ -74,9 +72,7 @@ const switchPauseMs = 30_000;
  * acknowledging writes and transfers leadership.
  */
 export const readOnlyWhenFull: Policy = ({ ensemble, history, nowMs, readOnlyUntilRoom }) => {
-  const [full] = findingsOfKind({ ensemble }, [released.finding.diskError]).filter(
-    ({ disk }) => disk === 'full',
-  );
+  const [full] = findingsOfKind({ ensemble }, ['diskError']).filter(({ disk }) => disk === 'full');
   const isOff = ensemble.settings.clients.readOnlyMode === 'off';
   if (full === undefined ? !readOnlyUntilRoom : !isOff) return [];
   const mode = full === undefined ? 'off' : 'on';

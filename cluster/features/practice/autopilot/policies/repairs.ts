@@ -11,7 +11,6 @@ import {
 } from '#api/findings/findings.ts';
 import type { Finding } from '#api/findings/health.ts';
 import type { NextStep } from '#api/recovery/next-step.ts';
-import { released } from '#base/released-names.ts';
 import { autopilotMessages as messages } from '#i18n/messages/autopilot.en.ts';
 import {
   type Advice,
@@ -39,14 +38,14 @@ const permissions: readonly Permission[] = [
   // A member that another process has suspended is only silent. It has the step `resume` once the signal is confirmed.
   {
     policy: 'resumePaused',
-    findings: ['memberPaused', released.finding.memberUnresponsive],
+    findings: ['memberPaused', 'memberUnresponsive'],
     steps: ['resume'],
     delayMs: 2_000,
   },
   { policy: 'restartStalled', findings: ['applyStalled'], steps: ['restart', 'resume'], delayMs: 5_000 },
   {
     policy: 'restartStalled',
-    findings: [released.finding.memberUnresponsive],
+    findings: ['memberUnresponsive'],
     steps: ['restart', 'resume'],
     delayMs: 20_000,
   },
@@ -57,7 +56,7 @@ const permissions: readonly Permission[] = [
     delayMs: 10_000,
   },
   {
-    policy: released.policy.replaceDiverged,
+    policy: 'replaceDiverged',
     findings: ['memberFenced', 'diverged'],
     steps: ['replace'],
     delayMs: 3_000,
@@ -121,8 +120,7 @@ export function isHandled(
     context.memberSteps.some(({ kind, member }) => member === id && kind === repair);
   return permissions.some((permission) => {
     // No inspection and no quorum can turn a silent member into a suspended one.
-    const isResumeOnly =
-      finding.kind === released.finding.memberUnresponsive && permission.policy === 'resumePaused';
+    const isResumeOnly = finding.kind === 'memberUnresponsive' && permission.policy === 'resumePaused';
     const own = permittedFindings(permission, context).find((it) => it === finding);
     if (own === undefined || !enabled.has(permission.policy)) return false;
     return (isPending && !isResumeOnly) || permission.steps.some((repair) => hasStep(own.member, repair));
@@ -140,7 +138,7 @@ function permittedFindings({ findings }: Permission, context: PolicyContext): re
 
 function start(finding: MemberFinding, context: PolicyContext): readonly Advice[] {
   const { member, sinceMs } = finding;
-  const lastOutput = 'words' in finding ? finding.words : null;
+  const lastOutput = 'lastOutput' in finding ? finding.lastOutput : null;
   const starts = pastActions(context, { kind: 'start', member }).filter(
     ({ action }) => !('afterKill' in action),
   );

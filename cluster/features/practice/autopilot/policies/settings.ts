@@ -25,7 +25,7 @@ export const applySettings: Policy = (context) => {
       ? [{ kind: 'act', action: { kind: 'restart', member }, why }]
       : [];
   }
-  const isOnlyVoter = ensemble.members.every(({ id, standing }) => id === leader || standing !== 'voter');
+  const isOnlyVoter = ensemble.members.every(({ id, membership }) => id === leader || membership !== 'voter');
   const successor = selectSuccessor(context);
   const lastMs = pastActions(context, { kind: 'transfer', member: leader }).at(-1)?.atMs ?? 0;
   if (nowMs - lastMs < transferPauseMs) return [];

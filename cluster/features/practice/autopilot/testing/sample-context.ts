@@ -26,7 +26,7 @@ export function sampleContext(
   { history = [], ...overrides }: Partial<Ensemble> & { readonly history?: readonly ActionRecord[] } = {},
 ): PolicyContext {
   const views = sampleMembers(members);
-  const total = views.filter(({ standing }) => standing === 'voter').length;
+  const total = views.filter(({ membership }) => membership === 'voter').length;
   const findings: readonly Finding[] = reasons.map((reason) => ({ ...reason, sinceMs: nowMs - 60_000 }));
   const leader = views.find(({ report, process }) => process.kind === 'up' && report?.role === 'leader');
   return {
@@ -58,11 +58,16 @@ export function sampleContext(
   };
 }
 
-export const secondCrashed: HealthReason = { kind: 'memberDown', member: 2, state: 'crashed', words: 'Why.' };
+export const secondCrashed: HealthReason = {
+  kind: 'memberDown',
+  member: 2,
+  state: 'crashed',
+  lastOutput: 'Why.',
+};
 
 export const missingDirectory = {
   kind: 'directoryRefused',
   member: 2,
   problem: 'missing',
-  words: null,
+  lastOutput: null,
 } satisfies HealthReason;

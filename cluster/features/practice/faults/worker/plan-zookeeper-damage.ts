@@ -4,7 +4,6 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Fault, FaultOf } from '#api/faults/faults.ts';
 import { assert } from '#base/assert.ts';
-import { released } from '#base/released-names.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { createSeededRandom, type SeededRandom } from '#base/seeded-random.ts';
 import type { JobInput, JobOutcome } from '#control/jobs/jobs.ts';
@@ -56,12 +55,12 @@ function planDamage(
   { random, version }: { readonly random: SeededRandom; readonly version: string },
 ): Planned {
   if (!existsSync(join(data, databaseFolder))) return fail(messages.missingFile({ file: databaseFolder }));
-  if (fault.kind === released.fault.tornWrite)
-    return fault.how === 'logHeader' ? addLogWithoutHeader(data, version) : tearLastWrite(data, random);
+  if (fault.kind === 'tornWrite')
+    return fault.mode === 'logHeader' ? addLogWithoutHeader(data, version) : tearLastWrite(data, random);
   if (fault.kind === 'flipBits') return flipBits(data, fault, random);
   assert(fault.kind === 'deleteFiles', 'not a file fault', { kind: fault.kind });
-  if (fault.what === 'database') return ok([{ kind: 'remove', file: databaseFolder }]);
-  const isLog = fault.what === 'newestLog';
+  if (fault.files === 'database') return ok([{ kind: 'remove', file: databaseFolder }]);
+  const isLog = fault.files === 'newestLog';
   const files = isLog ? zxidFiles(data, 'log').slice(-1) : zxidFiles(data, 'snapshot');
   if (files.length === 0) return fail(isLog ? messages.noTransaction : messages.noSnapshot);
   return ok(files.map(({ file }) => ({ kind: 'remove', file })));

@@ -32,7 +32,7 @@ export function revertFile(dataFolder: string, change: ConfigurationChange): boo
 }
 
 /** Whether the file still has the error, or was corrected after the running server read it. */
-export function usesWrongConfiguration(
+export function isMisconfigured(
   dataFolder: string,
   { member: { isDown, report }, step }: { readonly member: Member; readonly step: ConfigurationChange },
 ): boolean {

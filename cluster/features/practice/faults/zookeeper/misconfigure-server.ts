@@ -28,27 +28,27 @@ export const misconfigureServer: EngineFaults['misconfigure'] = async (
   { member, fault },
 ) => {
   const { id } = member;
-  const { what } = fault;
-  if (what === 'dataPermissions') return makeDatabaseReadOnly(context, handle, member);
-  const usingDns = what === 'peerNames' ? serverUsingDns(context) : null;
+  const { setting } = fault;
+  if (setting === 'dataPermissions') return makeDatabaseReadOnly(context, handle, member);
+  const usingDns = setting === 'peerNames' ? serverUsingDns(context) : null;
   if (usingDns !== null)
     return fail(invalidInput(messages.needsHostsFile({ id: usingDns, option: hostsOption })));
   const ports = await planPorts(Array.from({ length: 2 * listedServersMax }, () => 0));
   if (ports === null) return fail(faultsErrors.misconfigureNoPort({ member: id }));
   const unused = [...ports];
-  const file = fileOf({ what });
+  const file = fileOf({ setting });
   const path = pathOf(context.ensembleStore.path, { member: id, file });
   const before = readFileSync(path, 'utf8');
   const after = withMistake(
     before,
-    { ...fault, what },
+    { ...fault, setting },
     {
       id,
       ids: context.memberProcesses.ids,
       unusedPort: () => unused.pop() ?? 0,
     },
   );
-  const listsOnlyItself = fault.what === 'serverList' && String(fault.value ?? id) === String(id);
+  const listsOnlyItself = fault.setting === 'serverList' && String(fault.value ?? id) === String(id);
   const epoch = listsOnlyItself
     ? new ServerDirectory(context.ensembleStore.path, id).readEpoch('currentEpoch')
     : null;

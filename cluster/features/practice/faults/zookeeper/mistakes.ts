@@ -10,7 +10,7 @@ import { appendLines, type ConfigurationChange } from './configuration-file.ts';
 
 type Misconfiguration = FaultOf<'misconfigure'>;
 export type Mistake = Misconfiguration & {
-  readonly what: Exclude<Misconfiguration['what'], 'dataPermissions'>;
+  readonly setting: Exclude<Misconfiguration['setting'], 'dataPermissions'>;
 };
 
 interface Server {
@@ -21,12 +21,12 @@ interface Server {
   readonly unusedPort: () => number;
 }
 
-export function fileOf({ what }: Pick<Mistake, 'what'>): ConfigurationChange['file'] {
-  if (what === 'memberId') return 'data/myid';
-  return what === 'systemProperty' || what === 'heapSize' ? 'conf/java.env' : 'conf/zoo.cfg';
+export function fileOf({ setting }: Pick<Mistake, 'setting'>): ConfigurationChange['file'] {
+  if (setting === 'memberId') return 'data/myid';
+  return setting === 'systemProperty' || setting === 'heapSize' ? 'conf/java.env' : 'conf/zoo.cfg';
 }
 
-export function withMistake(text: string, { what, name, value }: Mistake, server: Server): string {
+export function withMistake(text: string, { setting, name, value }: Mistake, server: Server): string {
   const { id, ids, unusedPort } = server;
   const properties = parseProperties(text);
   const listed = listedServers(properties).map((line) => line.id);
@@ -43,7 +43,7 @@ export function withMistake(text: string, { what, name, value }: Mistake, server
   const unusedPorts = () => `:${unusedPort()}:${unusedPort()}`;
   const changePorts = (isChanged: (other: number) => boolean): string =>
     setServers(text, listed.filter(isChanged), (old) => old.replace(/:\d+:\d+/, unusedPorts));
-  switch (what) {
+  switch (setting) {
     case 'peerAddresses':
       return changePorts((other) => other !== id);
     case 'ownAddress':
@@ -81,6 +81,6 @@ export function withMistake(text: string, { what, name, value }: Mistake, server
       // The JVM uses the last value of a property.
       return appendLines(text, [`JVMFLAGS="$JVMFLAGS -D${name}=${value}"`]);
     default:
-      return unreachable(what);
+      return unreachable(setting);
   }
 }

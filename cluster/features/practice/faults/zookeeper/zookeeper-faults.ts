@@ -2,7 +2,6 @@
 
 import { resolve } from 'node:path';
 import type { HealProbe } from '#api/faults/faults.ts';
-import { released } from '#base/released-names.ts';
 import { ServerDirectory } from '#control/drivers/zookeeper/server-directory.ts';
 import type { Member } from '#control/supervisor/member.ts';
 import { zookeeperFaultsMessages } from '#i18n/messages/zookeeper-faults.en.ts';
@@ -34,7 +33,7 @@ export const zooKeeperFaults: EngineFaults = {
 
 function changesLogs(fault: FileFault): boolean {
   if (fault.kind === 'flipBits') return ['log', 'anywhere', 'recordLength'].includes(fault.part);
-  return fault.kind === released.fault.tornWrite || fault.what !== 'snapshots';
+  return fault.kind === 'tornWrite' || fault.files !== 'snapshots';
 }
 
 /** A server serves requests only after it has joined a quorum and synchronized with the leader. */

@@ -21,8 +21,8 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(dataFolder, { recursive: true, force: true }));
 
-const edit = async (action: DirectoryAction['act'], from: number | null = null) =>
-  inEnglish(await editDirectoryJob({ dataFolder, act: { member: 2, act: action, from } }));
+const edit = async (action: DirectoryAction['operation'], from: number | null = null) =>
+  inEnglish(await editDirectoryJob({ dataFolder, act: { member: 2, operation: action, from } }));
 const data = () => memberFolders(dataFolder, 2).data;
 
 it('copies a directory including its identity', async () => {

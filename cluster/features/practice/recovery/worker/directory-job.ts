@@ -26,10 +26,10 @@ export async function editDirectoryJob({
     : fail(recoveryErrors.editFailed({ member: act.member, problem: result.error }, { member: act.member }));
 }
 
-function execute(path: string, { member, act, from }: DirectoryAction): EditResult {
+function execute(path: string, { member, operation, from }: DirectoryAction): EditResult {
   const { data } = memberFolders(path, member);
-  if (act !== 'copyFrom' && !existsSync(data)) return fail(recoveryMessages.noDataDirectory);
-  switch (act) {
+  if (operation !== 'copyFrom' && !existsSync(data)) return fail(recoveryMessages.noDataDirectory);
+  switch (operation) {
     case 'archive': {
       const archive = archiveName(member, Date.now());
       archiveDirectory(path, member, archive);
@@ -62,7 +62,7 @@ function execute(path: string, { member, act, from }: DirectoryAction): EditResu
         : ok(recoveryMessages.snapshotsDeleted({ count: snapshots.length, member }));
     }
     default:
-      return unreachable(act);
+      return unreachable(operation);
   }
 }
 

@@ -79,7 +79,7 @@ export function scanFolder(
       }),
     };
   });
-  const activeMembers = members.filter(({ record: { standing } }) => standing !== 'lost');
+  const activeMembers = members.filter(({ record: { membership } }) => membership !== 'lost');
   const comparison = compareDirectoryScans(
     activeMembers.flatMap(({ member, finding }) =>
       finding.kind === 'readable' || finding.kind === 'unreadable'

@@ -55,14 +55,14 @@ function scanOf(
     writeRepairMark(disk, bound, identitySeed(identity));
   }
   const members = [1, 2, 3, 4].map((id): ScannedMember => {
-    const standing: MembershipStatus = id === 1 ? 'learner' : 'voter';
+    const membership: MembershipStatus = id === 1 ? 'learner' : 'voter';
     const disk = disks.find((candidate) => candidate.id === id)?.disk;
     const inspected = disk === undefined ? null : inspectWal(disk);
     const state = ok({ digest: '', znodes: 0, sessions: 0, zxid: '0' });
     return {
       member: id,
       folder: '',
-      record: { id, clientPort: id, peerPort: id, adminPort: 0, incarnation: id, standing },
+      record: { id, clientPort: id, peerPort: id, adminPort: 0, incarnation: id, membership },
       files: null,
       reported: null,
       lastBootCount: 0,

@@ -38,7 +38,7 @@ export function recommendedSurvivor({ comparison, members }: FolderScan): number
 
 /** A learner qualifies if it is the most up to date, because it then has every surviving acknowledged write. */
 function checkSurvivor({ member, record, finding }: ScannedMember, best: number | null): Refusal | null {
-  if (record.standing === 'lost') return recoveryErrors.memberRemoved({ member });
+  if (record.membership === 'lost') return recoveryErrors.memberRemoved({ member });
   if (finding.kind === 'absent' || finding.kind === 'empty')
     return recoveryErrors.directoryMissing({ member, state: termText(finding.kind) });
   if (finding.kind === 'foreign') return recoveryErrors.identityMismatch({ member });
@@ -83,7 +83,7 @@ function canStartAndVote(
   { member, finding, record, lastBootCount }: ScannedMember,
   best: { readonly membership: Membership; readonly last: Inspection['last'] },
 ): boolean {
-  if (finding.kind !== 'readable' || record.standing === 'lost' || !finding.state.ok) return false;
+  if (finding.kind !== 'readable' || record.membership === 'lost' || !finding.state.ok) return false;
   const { identity, fenced, votingBound, lives }: Inspection = finding.inspection;
   if (lives < lastBootCount) return false;
   const isCurrentVoter = [...best.membership.voters, ...best.membership.outgoing].some(

@@ -16,7 +16,7 @@ import { scanView } from './scan-view.ts';
 export function previewRecovery(survivor: number | null, scan: FolderScan): RecoveryPreview {
   const planned = survivor === null ? null : planForcedRecovery(survivor, scan);
   return {
-    survey: scanView(scan),
+    scan: scanView(scan),
     plan: planned?.ok === true ? planView(planned.value, scan) : null,
     refusals: planned?.ok === false ? [...planned.error] : [],
   };
@@ -45,7 +45,7 @@ function planView(planned: PlannedRecovery, scan: FolderScan): RecoveryPlan {
     unseen: unreadable.map(({ member }) => member),
     appended: { index: plan.last.index + 1, term: plan.term },
     givenUp: [...lost],
-    seatsGivenUp: plan.membership.removed.length,
+    removedIncarnations: plan.membership.removed.length,
     warnings: [...plan.warnings],
     contradictions: scan.comparison.divergences
       .filter(({ difference }) => difference === 'content')
@@ -67,7 +67,7 @@ function compareWithReports(inspection: Inspection, { members }: FolderScan) {
     termAt: (index: number) => termAt(inspection, logIndex(index)),
   };
   return members.flatMap(({ record, reported }) =>
-    reported === null || record.standing === 'lost' ? [] : compareWithCommit(log, reported),
+    reported === null || record.membership === 'lost' ? [] : compareWithCommit(log, reported),
   );
 }
 

@@ -29,7 +29,7 @@ export async function planRecoveryJob({
 
 export async function scanServersJob({
   dataFolder,
-}: JobInput<typeof recoveryJobs.surveyServers>): JobOutcome<typeof recoveryJobs.surveyServers> {
+}: JobInput<typeof recoveryJobs.scanServers>): JobOutcome<typeof recoveryJobs.scanServers> {
   const record = requireRecord(dataFolder);
   return record.ok ? ok(await scanServers(dataFolder, record.value)) : fail(recordSaveFailed(record.error));
 }

@@ -15,13 +15,13 @@ import { summarizeFiles } from './folder-scan.ts';
 export async function scanServers(dataFolder: string, record: EnsembleRecord): Promise<RecoveryScan> {
   const members: ScannedMember[] = [];
   for (const member of record.members) {
-    const { id, standing, incarnation } = member;
+    const { id, membership, incarnation } = member;
     const directories = configuredDirectories(dataFolder, id);
     const directory = await scanServer(directories, knownServer(dataFolder, member));
     members.push({
       member: id,
       folder: directories.data,
-      standing,
+      membership,
       recordedIncarnation: incarnation.toString(16),
       runs: runningProcess(memberFolders(dataFolder, id).processFile) !== null,
       olderCopy: false,
@@ -29,7 +29,7 @@ export async function scanServers(dataFolder: string, record: EnsembleRecord): P
       directory,
     });
   }
-  const voters = members.filter(({ standing }) => standing === 'voter');
+  const voters = members.filter(({ membership }) => membership === 'voter');
   const intact = voters
     .filter(({ directory }) => directoryState(directory) === 'intact')
     .map(({ member }) => member);

@@ -18,7 +18,7 @@ export function scanView(scan: FolderScan): RecoveryScan {
     members: scan.members.map(({ member, folder, record, finding, lastBootCount, files }) => ({
       member,
       folder,
-      standing: record.standing,
+      membership: record.membership,
       recordedIncarnation: record.incarnation.toString(16),
       runs: scan.running.includes(member),
       olderCopy: finding.kind === 'readable' && finding.inspection.lives < lastBootCount,

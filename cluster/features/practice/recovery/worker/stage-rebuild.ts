@@ -127,7 +127,7 @@ function rebuiltRecord(
     members: record.members.map((member) => ({
       ...member,
       incarnation: randomIncarnation(),
-      standing: 'voter' as const,
+      membership: 'voter' as const,
     })),
     removed: withTombstones(record.removed, tombstones),
     recoveredTerm: Math.max(record.recoveredTerm, initialTerm),

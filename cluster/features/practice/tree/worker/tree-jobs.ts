@@ -53,9 +53,9 @@ export function usageJob(
 }
 
 export function scanJob(
-  { live, paths }: JobInput<typeof treeJobs.surveyTree>,
+  { live, paths }: JobInput<typeof treeJobs.scanTree>,
   reportProgress: ReportProgress,
-): JobOutcome<typeof treeJobs.surveyTree> {
+): JobOutcome<typeof treeJobs.scanTree> {
   return withLiveTree(live, async (reader, tree) => {
     const scan = await scanSubtrees(reader, paths, jobReporter(reportProgress));
     return scan.ok ? ok(withIncompleteWarnings(scan.value, [tree])) : scan;

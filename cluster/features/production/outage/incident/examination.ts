@@ -30,7 +30,7 @@ interface Outline {
 }
 
 const earlierPhasesMax = 60;
-const fixesByRecovery = ['fix.damagedLog', 'fix.damagedSnapshot'];
+const fixesByRecovery = ['fix.corruptLog', 'fix.corruptSnapshot'];
 
 export const diagnosisFile = (folder: string, collection: string): string =>
   join(folder, 'results', `${collection}.json`);

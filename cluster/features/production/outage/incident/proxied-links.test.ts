@@ -22,7 +22,7 @@ it("gives a server list that was copied from a peer the server's own ports", () 
 it.each<HealthReason>([
   { kind: 'partitioned', groups: [[1, 2], [3]] },
   { kind: 'linkCut', from: 3, to: 1, silentMs: 5_000 },
-  { kind: 'linkDead', members: [1, 3], silentMs: 5_000 },
+  { kind: 'linkDown', members: [1, 3], silentMs: 5_000 },
 ])('reports a timeout only for the peer behind the finding $kind', (finding) => {
   expect(withCutLinks('peerPorts=2:quorum:2012:open 3:quorum:2013:open', 1, [finding])).toBe(
     'peerPorts=2:quorum:2012:open 3:quorum:2013:timeout',

@@ -1,6 +1,5 @@
 /** Adapts the evidence and the repairs of a local server to the proxies through which it reaches its peers. */
 import type { HealthReason } from '#api/findings/health.ts';
-import { released } from '#base/released-names.ts';
 import { replacePorts } from '#control/drivers/zookeeper/configuration.ts';
 import { ServerDirectory, writeServerFile } from '#control/drivers/zookeeper/server-directory.ts';
 import { peerChannels, readPorts, type ServerPorts } from '#control/drivers/zookeeper/server-ports.ts';
@@ -53,5 +52,5 @@ function separates(finding: HealthReason, pair: readonly number[]): boolean {
   const hasBoth = (ids: readonly number[]) => pair.every((id) => ids.includes(id));
   if (finding.kind === 'partitioned') return hasBoth(finding.groups.flat()) && !finding.groups.some(hasBoth);
   if (finding.kind === 'linkCut') return hasBoth([finding.from, finding.to]);
-  return finding.kind === released.finding.linkDown && hasBoth(finding.members);
+  return finding.kind === 'linkDown' && hasBoth(finding.members);
 }

@@ -218,14 +218,14 @@ describe('the safety rule on the stored evidence', { tags: ['slow'] }, () => {
 });
 
 describe('evidence that proves too little', () => {
-  const name = 'damagedLog-checksum-3.6.4';
+  const name = 'corruptLog-checksum-3.6.4';
 
   it('does not take the responses of two other servers for a recovery', async () => {
     const { 'zk-2': log = '' } = await outageLogs(name);
     const survey = 'Zxid: 0x10000007d\nMode: follower\nZxid: 0x10000007d\nMode: leader\n';
     const diagnosis = await diagnoseFiles({ 'zookeeper.log': log, 'survey.txt': survey });
     expect([activeCauses(diagnosis), outline(diagnosis)]).toEqual([
-      ['damagedLog on 2'],
+      ['corruptLog on 2'],
       'evidence: diagnose',
     ]);
   });

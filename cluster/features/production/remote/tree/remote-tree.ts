@@ -102,7 +102,7 @@ export class RemoteTree {
         ),
       'tree.applications': ({ path }) => this.#applications.find(path),
       'tree.search': async (query) => this.#search(query),
-      'tree.survey': ({ paths }) => this.#runPreview((reporter) => scanSubtrees(target, paths, reporter)),
+      'tree.scan': ({ paths }) => this.#runPreview((reporter) => scanSubtrees(target, paths, reporter)),
       'tree.plan': (request) =>
         this.#runPreview((reporter) =>
           withFile(request, access.chroot, async (transfer, withWarnings) => {

@@ -54,7 +54,7 @@ export function waitForQuorum(source: QuorumSource): Promise<boolean> {
 }
 
 function mayElect({ members }: EnsembleView): boolean {
-  const voters = members.filter(({ standing }) => standing === 'voter');
+  const voters = members.filter(({ membership }) => membership === 'voter');
   const running = voters.filter(({ process }) => process.kind === 'up' || process.kind === 'starting');
   return running.length >= majorityOf(voters.length);
 }

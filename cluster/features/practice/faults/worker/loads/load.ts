@@ -57,17 +57,17 @@ export interface Load {
 }
 
 export function runLoad(load: LoadFault, servers: string): Load {
-  if (load.how === 'holdConnections') return holdConnections(load, servers);
-  if (load.how === 'growTree' || load.how === 'publish')
-    return runWriter({ ...load, how: load.how }, servers);
-  const count = load.how === 'deleteTree' ? 1 : load.clients;
+  if (load.mode === 'holdConnections') return holdConnections(load, servers);
+  if (load.mode === 'growTree' || load.mode === 'publish')
+    return runWriter({ ...load, mode: load.mode }, servers);
+  const count = load.mode === 'deleteTree' ? 1 : load.clients;
   const open = () => createZkClient({ role: 'load', servers, requestTimeoutMs, onExpiry: 'renew' });
   const [controlClient, ...clients] = [open(), ...Array.from({ length: count }, open)];
   const flag = new FeatureFlag(controlClient, load.flag);
   const stop =
-    load.how === 'deleteTree'
+    load.mode === 'deleteTree'
       ? deleteOnce(load, { clients, flag })
-      : startStorm({ ...load, how: load.how }, { clients, controlClient, flag });
+      : startStorm({ ...load, mode: load.mode }, { clients, controlClient, flag });
   return {
     clients: () => [controlClient, ...clients],
     setServers: (text) => {
@@ -83,14 +83,14 @@ export function runLoad(load: LoadFault, servers: string): Load {
 }
 
 /** `publish` has one client for each server, and these stay with their servers. */
-function runWriter(load: LoadFault & { readonly how: keyof typeof writers }, servers: string): Load {
+function runWriter(load: LoadFault & { readonly mode: keyof typeof writers }, servers: string): Load {
   const open = (list: string) =>
     createZkClient({ role: 'load', servers: list, requestTimeoutMs, onExpiry: 'renew' });
   const controlClient = open(servers);
-  const clients = load.how === 'publish' ? servers.split(',').map(open) : [];
+  const clients = load.mode === 'publish' ? servers.split(',').map(open) : [];
   const flag = new FeatureFlag(controlClient, load.flag);
   const stopping = new AbortController();
-  void writers[load.how](load, { clients, controlClient, flag, signal: stopping.signal });
+  void writers[load.mode](load, { clients, controlClient, flag, signal: stopping.signal });
   return {
     clients: () => [controlClient, ...clients],
     setServers: (text) => controlClient.setServers(text),
@@ -130,7 +130,7 @@ function holdConnections(load: LoadFault, initialServers: string): Load {
 }
 
 function startStorm(
-  load: LoadFault & { readonly how: keyof typeof storms },
+  load: LoadFault & { readonly mode: keyof typeof storms },
   context: {
     readonly clients: readonly ZkClient[];
     readonly controlClient: ZkClient;
@@ -140,7 +140,7 @@ function startStorm(
   const { clients, controlClient, flag } = context;
   const [parent = '/', ...znodes] = znodesOfLoad(load);
   for (const path of [parent, ...znodes]) void controlClient.create({ path });
-  const operation = storms[load.how](znodes, clients, load);
+  const operation = storms[load.mode](znodes, clients, load);
   const inFlight = new Map<ZkClient, number>();
   const multiplier = new LoadMultiplier();
   let number = 0;
@@ -163,7 +163,7 @@ function startStorm(
         for (let index = 0; index < multiplier.factor; index += 1) startOperation();
       },
     }),
-    load.grows ? multiplier.grow() : () => undefined,
+    load.rampUp ? multiplier.grow() : () => undefined,
   ];
   return () => {
     for (const stop of stops) stop();

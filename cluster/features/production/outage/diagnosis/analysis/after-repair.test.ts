@@ -20,7 +20,7 @@ it('describes a server with newly installed files by those files', async () => {
     'zk-1/manifest.txt': `${evidence['zk-1/manifest.txt']}newlyInstalled=yes\n`,
     'zk-1/logs/zookeeper.log': `${logLine('ERROR', 'Unable to load database on disk')}java.io.IOException: CRC check failed\n\tat org.apache.zookeeper.server.persistence.FileTxnLog$FileTxnIterator.next(FileTxnLog.java:774)\n`,
   });
-  expect(causes.map(({ cause }) => cause)).toContain('damagedLog');
+  expect(causes.map(({ cause }) => cause)).toContain('corruptLog');
   expect(causes.map(({ cause }) => cause)).not.toContain('unexplainedError');
 });
 

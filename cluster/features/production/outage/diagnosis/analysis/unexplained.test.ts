@@ -48,7 +48,7 @@ it('names the gap that a running follower reports', async () => {
     serverLine('Peer state changed: following - broadcast', 0, 'INFO') +
     serverLine('Committed proposal cached out of order: 0x209 is not the next proposal of 0x204', 1);
   expect((await diagnoseFiles({ log })).causes).toMatchObject([
-    { cause: 'damagedLog', state: 'active', fix: { key: 'fix.logGap' } },
+    { cause: 'corruptLog', state: 'active', fix: { key: 'fix.logGap' } },
   ]);
 });
 

@@ -90,7 +90,7 @@ it.each([
 it.each([
   ['skippedSnapshot', ''],
   ['addressInUse', failure('java.net.BindException: Address already in use')],
-  ['damagedSnapshot', failure('java.io.IOException: No snapshot found, but there are log entries.')],
+  ['corruptSnapshot', failure('java.io.IOException: No snapshot found, but there are log entries.')],
 ])('blames a skipped snapshot only if the data did not load: %s', async (key, end) => {
   const skipped = serverLine('Invalid snapshot snapshot.20000001c. len = 4096, byte = 0', 0, 'INFO');
   expect((await answers(skipped + end))[0]).toBe(key);

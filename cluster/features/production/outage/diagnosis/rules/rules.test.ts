@@ -20,15 +20,15 @@ import { rules } from './rules.ts';
 /** The active causes in the evidence that `npm run outages -- --repair` saved, which includes the data. */
 const withData: Readonly<Record<string, readonly string[]>> = {
   'split-scale-down': ['serverListsDiffer on 1', 'splitBrain on null'],
-  'stale-majority': ['damagedLog on 3', 'quorumLacksTransactions on 3'],
+  'stale-majority': ['corruptLog on 3', 'quorumLacksTransactions on 3'],
   'logs-deleted-live': ['deletedFiles on 1', 'deletedFiles on 2', 'deletedFiles on 3'],
-  'log-gap': ['damagedLog on 1', 'incompleteTree on 1'],
-  'stale-srvr': ['damagedLog on 2', 'damagedLog on 3', 'contradictoryEvidence on null'],
+  'log-gap': ['corruptLog on 1', 'incompleteTree on 1'],
+  'stale-srvr': ['corruptLog on 2', 'corruptLog on 3', 'contradictoryEvidence on null'],
   'two-volumes-no-myid': ['missingMyid on 1', 'missingMyid on 2', 'serverDown on 3'],
   'unwritable-folder': ['permissionDenied on 1'],
   'disk-full-purge': ['diskFull on null'],
   'oversized-record': ['requestTooLarge on null'],
-  'standalone-length-data': ['damagedLog on null'],
+  'standalone-length-data': ['corruptLog on null'],
 };
 
 const recorded = await clientLogs();
@@ -68,7 +68,7 @@ describe('evidence from real servers', () => {
   });
 
   it('quotes each line of evidence with its number', async () => {
-    const files = await outageFiles('damagedLog-checksum-3.6.4');
+    const files = await outageFiles('corruptLog-checksum-3.6.4');
     const evidence = (await diagnoseFiles(files)).causes[0]?.evidence ?? [];
     expect(evidence.map(({ text }) => text)).toContain('java.io.IOException: CRC check failed');
     for (const { file, line, text } of evidence) expect(files[file]?.split('\n')[(line ?? 0) - 1]).toBe(text);
@@ -129,7 +129,7 @@ describe('reasoning', () => {
     const earlier = Object.values(await outageLogs('missingMyid-3.7.2')).find((log) =>
       log.includes('myid file is missing'),
     );
-    const [later = ''] = Object.values(await outageLogs('damagedLog-length-3.8.4'));
+    const [later = ''] = Object.values(await outageLogs('corruptLog-length-3.8.4'));
     const nextYear = later.slice(
       later.lastIndexOf('\n', later.lastIndexOf('Server environment:zookeeper.version')),
     );
@@ -138,13 +138,13 @@ describe('reasoning', () => {
       log: earlier + `${start}${nextYear}`.replace(/^2\d{3}/gm, '2999'),
     });
     expect(causes.map(({ cause, state }) => [cause, state])).toEqual([
-      ['damagedLog', 'active'],
+      ['corruptLog', 'active'],
       ['missingMyid', 'resolved'],
     ]);
   });
 
   it('takes a response from a server’s own port as its recovery', async () => {
-    const files = await outageFiles('damagedLog-checksum-3.6.4');
+    const files = await outageFiles('corruptLog-checksum-3.6.4');
     const configuration = files['zk-2/zoo.cfg']?.replace('clientPort=2181', 'clientPort=2182') ?? '';
     const response = `$ echo srvr | nc localhost 2182\n${files['zk-1/srvr.txt']}`;
     const { verdict, servers } = await diagnoseFiles({ ...files, 'zk-2/zoo.cfg': configuration, response });

@@ -4,7 +4,6 @@
  */
 
 import type { OutageCause } from '#api/outage/outage-causes.ts';
-import { released } from '#base/released-names.ts';
 import { diagnosisMessages as messages, diagnosisSteps as texts } from '#i18n/messages/diagnosis.en.ts';
 import { askCommand } from '../../repair-plan/steps/shell-script.ts';
 import type { Observation, Values } from '../input/evidence.ts';
@@ -160,7 +159,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
   deletedFiles: {
     signatures: [],
     deduce: deletedFiles,
-    explains: [released.cause.corruptLog, released.cause.corruptSnapshot, 'missingSnapshot'],
+    explains: ['corruptLog', 'corruptSnapshot', 'missingSnapshot'],
     what: messages.deletedFiles,
     needsData: true,
     drill: 'Z21',
@@ -192,8 +191,8 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       'permissionDenied',
       'missingMyid',
       'emptyTransactionLog',
-      released.cause.corruptLog,
-      released.cause.corruptSnapshot,
+      'corruptLog',
+      'corruptSnapshot',
       'missingSnapshot',
       'inconsistentEpochs',
     ],
@@ -234,13 +233,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
         alternative: messages.orFullVolume,
       }),
     ],
-    explains: [
-      'launchFailed',
-      'missingMyid',
-      'invalidConfiguration',
-      released.cause.corruptSnapshot,
-      'missingSnapshot',
-    ],
+    explains: ['launchFailed', 'missingMyid', 'invalidConfiguration', 'corruptSnapshot', 'missingSnapshot'],
     refine: refineAccess,
     isRepaired: hasNewPermissions,
     what: messages.permissionDenied,
@@ -268,7 +261,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
         steps: (situation) => [step(texts.raiseMemoryLimit(settingOf(situation, 'heap')))],
       }),
     ],
-    explains: [released.cause.corruptSnapshot, 'diskSlow'],
+    explains: ['corruptSnapshot', 'diskSlow'],
     what: messages.outOfMemory,
     steps: (situation) => [raiseHeap(situation), step(texts.findGrowth, 'muster du --dir COPY')],
     drill: 'Z15',
@@ -388,12 +381,12 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
       }),
     ],
     deduce: emptyLogs,
-    explains: [released.cause.corruptLog],
+    explains: ['corruptLog'],
     what: messages.emptyTransactionLog,
     needsData: true,
     drill: 'Z13',
   },
-  [released.cause.corruptLog]: {
+  corruptLog: {
     signatures: [
       ...atStartup('CRC check failed', { isGeneric: true }),
       ...atStartup(['has invalid magic number', 'Failed to process transaction type'], { isGeneric: true }),
@@ -406,11 +399,11 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
     ],
     deduce: (ensemble) => [...damagedFiles(/^log\./)(ensemble), ...logGaps(ensemble)],
     isRepaired: hasNewFiles,
-    what: messages.damagedLog,
+    what: messages.corruptLog,
     needsData: true,
     drill: 'Z01',
   },
-  [released.cause.corruptSnapshot]: {
+  corruptSnapshot: {
     signatures: [
       ...atStartup('Not able to find valid snapshots'),
       ...atStartup(
@@ -432,7 +425,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
     deduce: (ensemble) => [...damagedFiles(/^snapshot\./)(ensemble), ...ignoredSnapshots(ensemble)],
     explains: ['missingSnapshot'],
     isRepaired: hasNewFiles,
-    what: messages.damagedSnapshot,
+    what: messages.corruptSnapshot,
     needsData: true,
     drill: 'Z02',
   },
@@ -712,7 +705,7 @@ export const rules: Readonly<Record<OutageCause, CauseRule>> = {
         ...oversizedRecord,
         what: messages.lengthTooLarge,
         needsData: true,
-        // With the files, `oversizedRecords` or `damagedLog` says which it is.
+        // With the files, `oversizedRecords` or `corruptLog` says which it is.
         holds: (server) => dataOf(server) === null,
         pattern: allOf(unreasonableLength, /FileTxnLog|readTxnBytes/),
         accepts: isPlausibleRecord,

@@ -1,7 +1,6 @@
 /** The servers that a plan must consider: those in the evidence, and those that only a server list names. */
 
 import { majorityOf } from '#base/majority.ts';
-import { released } from '#base/released-names.ts';
 import { unknownReasons } from '#zookeeper-files/input/data-state.ts';
 import { hasStoppedAll } from '../../repair-plan/plan.ts';
 import type { Site } from '../../repair-plan/site.ts';
@@ -97,7 +96,7 @@ function isIntact(data: ServerData | null, findings: readonly RankedFinding[]): 
   return !findings.some(
     ({ cause, consequenceOf }) =>
       (cause === 'incompleteTree' && data.shortfall === undefined) ||
-      ([released.cause.corruptLog, released.cause.corruptSnapshot, 'missingSnapshot'].includes(cause) &&
+      (['corruptLog', 'corruptSnapshot', 'missingSnapshot'].includes(cause) &&
         consequenceOf === null &&
         !isExplained),
   );

@@ -23,7 +23,7 @@ import { created, txn, txnLog } from '#zookeeper-files/format/testing/txn-bytes.
 import { diagnosePaths } from './diagnose.ts';
 
 const emptyLog = 'emptyTransactionLog-3.8.0-debian';
-const repaired = 'damagedLog-checksum-resolved-3.4.14';
+const repaired = 'corruptLog-checksum-resolved-3.4.14';
 const time = '2025-03-04T09:15:02.118734501Z';
 const linesOf = (log: string) => log.trimEnd().split('\n');
 const verdictOf = async (files: Files) =>
@@ -235,8 +235,8 @@ describe('data directories', () => {
   it.each<[string | null, Readonly<Record<string, string | Uint8Array | null>>]>([
     [null, {}],
     ['emptyTransactionLog', { 'log.100000003': '' }],
-    ['damagedLog', { 'log.100000001': flip(log, 40) }],
-    ['damagedSnapshot', { 'snapshot.0': flip(snapshot, 40) }],
+    ['corruptLog', { 'log.100000001': flip(log, 40) }],
+    ['corruptSnapshot', { 'snapshot.0': flip(snapshot, 40) }],
     ['missingSnapshot', { 'snapshot.0': null }],
     ['inconsistentEpochs', { currentEpoch: '0' }],
     [null, { currentEpoch: '0', 'currentEpoch.tmp': '1' }],

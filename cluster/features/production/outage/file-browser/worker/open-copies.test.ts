@@ -95,7 +95,7 @@ it('lists the transactions beside a tree that exceeds the memory limit, and name
     await expect(openTree(copies, latestState, {})).rejects.toThrow(refusal);
     const diagnosis = JSON.stringify(await diagnosePaths([folder], { stopped: true }));
     expect(diagnosis).toMatch(refusal);
-    expect(diagnosis).not.toMatch(/missingSnapshot|damagedSnapshot/);
+    expect(diagnosis).not.toMatch(/missingSnapshot|corruptSnapshot/);
     vi.stubEnv('MUSTER_TREE_MEMORY_MIB', '1G');
     await expect(openTree(copies, latestState, {})).rejects.toThrow('not a positive whole number');
   });
