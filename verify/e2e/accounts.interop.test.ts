@@ -101,11 +101,11 @@ for (const engine of engineNames) {
     const before = await entries();
     await sendCommand(instance, 'heal', {});
     const accounts = () => sendCommand(instance, 'account.list', { run: null });
-    await expect.poll(async () => (await accounts()).at(-1)?.account?.isChanging, patiently).toBe(false);
+    await expect.poll(async () => (await accounts()).at(-1)?.account.isChanging, patiently).toBe(false);
     const after = await entries();
     const discarded = (await accounts())
       .at(-1)
-      ?.account?.data.find((it) => it.kind === 'discarded' && it.member === member);
+      ?.account.data.find((it) => it.kind === 'discarded' && it.member === member);
     expect(discarded?.count).toBeGreaterThan(0);
     expect(discarded?.count).toBe(before.filter((entry) => !after.includes(entry)).length);
   });

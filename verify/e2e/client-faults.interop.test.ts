@@ -40,7 +40,7 @@ for (const engine of engineNames) {
 
       const latest = async () => (await sendCommand(instance, 'account.list', { run: null })).at(-1);
       const outstanding = async () =>
-        (await latest())?.account?.outstanding?.map(({ kind, path }) => `${kind} ${path}`);
+        (await latest())?.account.outstanding.map(({ kind, path }) => `${kind} ${path}`);
 
       it('drops a connection and expires a session, and reports the losses until they are back', async () => {
         const [target, other] = [await register('/target'), await register('/other')];

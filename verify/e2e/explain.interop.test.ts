@@ -122,7 +122,7 @@ async function check(
   const list = () => sendCommand(instance, 'account.list', { run: null });
   const working = async () => (await readEnsemble(instance)).health.working;
   await expect.poll(working, patiently).toBe(3);
-  await expect.poll(async () => (await list()).at(-1)?.isOver ?? true, patiently).toBe(true);
+  await expect.poll(async () => (await list()).at(-1)?.account.endedAtMs !== null, patiently).toBe(true);
   const before = await readEnsemble(instance);
   const followers = order(before.members.flatMap(({ id }) => (id === before.leader ? [] : id)));
   const selected = targets([before.leader ?? 0, ...followers]);
@@ -137,9 +137,9 @@ async function check(
   await each(inject);
   const explained = async () =>
     (await list()).find(
-      ({ id, account }) => id > knownId && account?.events.some(({ text }) => String(text).includes(cause)),
+      ({ id, account }) => id > knownId && account.events.some(({ text }) => String(text).includes(cause)),
     );
-  const service = async () => String((await explained())?.sentences[1]);
+  const service = async () => String((await explained())?.account.summary.service);
   if (name === 'loseQuorum') {
     await expect.poll(service, patiently).toMatch(/^Writes have been stopped .* 1 of 3 voters can respond/);
     await sleep(1_500);
@@ -155,10 +155,13 @@ async function check(
   const times = await acknowledgedAt(instance);
   if (name !== 'loseQuorum') await each(repair);
 
-  const [what = '', why = '', clients = ''] = failure?.sentences.map(String) ?? [];
+  const summary = failure?.account.summary;
+  const what = String(summary?.headline);
+  const why = String(summary?.service);
+  const clients = String(summary?.clients);
   const waitMs = Math.max(
     0,
-    ...(failure?.account?.clients ?? []).map(({ withoutServiceMs }) => withoutServiceMs),
+    ...(failure?.account.clients ?? []).map(({ withoutServiceMs }) => withoutServiceMs),
   );
   const realGapMs = longestGapMs(times, injectedAtMs, servedAtMs);
   console.log(
@@ -178,9 +181,9 @@ async function check(
   // While no write succeeded, some client must have waited. The history omits some writes, which lengthens its gaps.
   expect.soft(waitMs).toBeGreaterThanOrEqual(realGapMs * 0.9 - 400);
   expect.soft(waitMs).toBeLessThanOrEqual(Date.now() - injectedAtMs + 1_000);
-  const stoppedMs = failure?.account?.summary?.writesStopped.durationMs;
+  const stoppedMs = failure?.account.summary.writesStopped.durationMs;
   if (name !== 'killFollower') expect.soft(stoppedMs).toBeLessThanOrEqual(realGapMs + 100);
-  expect.soft(String(failure?.account?.answers.data)).toBe('No acknowledged write was lost.');
+  expect.soft(String(failure?.account.summary.data)).toBe('No acknowledged write was lost.');
   const { members = [], rows = [] } = shown?.diagram ?? {};
   expect.soft(rows.at(-1)?.roles[members.indexOf(after.id ?? 0)]).toBe('leader');
   if (name !== 'killFollower')

@@ -6,7 +6,7 @@ import type { WitnessEvent } from './witnesses.ts';
 
 /** The lines above the events. The lanes of the clients are left out, because only four clients have one. */
 export function openingText({ account }: FailureAccount): string {
-  const { headline = '', reason = '', state = '', otherLosses = [] } = account?.summary?.opening ?? {};
+  const { headline, reason, state, otherLosses } = account.summary.opening;
   return [headline, reason, state, ...otherLosses].join(' ');
 }
 
@@ -21,10 +21,10 @@ export function compareLosses(evidence: {
   const expiries = record.flatMap(({ kind, session, name }) => {
     if (kind !== 'expired') return [];
     const failure = failures.find(({ account }) =>
-      account?.clients.some((it) => it.session === session && it.end),
+      account.clients.some((it) => it.session === session && it.end),
     );
     const text = failure === undefined ? '' : openingText(failure);
-    const row = failure?.account?.clients.find((it) => it.session === session);
+    const row = failure?.account.clients.find((it) => it.session === session);
     const heldLock = record.some((event) => event.session === session && event.kind === 'locked');
     return [
       { what: `the session of ${name}`, isNamed: row !== undefined && text.includes(String(row.name)) },
@@ -41,7 +41,7 @@ export function compareLosses(evidence: {
   const hasLostWrites = record.some(
     ({ kind, path = '' }) => kind === 'created' && path.startsWith('/ledger') && !kept.has(path),
   );
-  const namesData = failures.some(({ account }) => account?.summary?.opening?.severity === 'data');
+  const namesData = failures.some(({ account }) => account.summary.opening.severity === 'data');
   const losses = [
     ...expiries,
     ...(hasLostWrites ? [{ what: 'the writes to the ledger', isNamed: namesData }] : []),
@@ -83,8 +83,7 @@ export class FactWatch {
 
 /** A failure without an observed cause or a loss is only a finding, and is dropped if it has had no effect. */
 function factsOf({ id, account, lastCauseAtMs }: FailureAccount): readonly string[] {
-  const opening = account?.summary?.opening;
-  if (account === undefined || opening === undefined) return [];
+  const opening = account.summary.opening;
   const reached = severities.slice(severities.indexOf(opening.severity), -1);
   return [
     ...account.events.flatMap(({ kind, text }) =>

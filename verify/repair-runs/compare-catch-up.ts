@@ -29,7 +29,9 @@ export async function measureCatchUp(send: Send, member: number): Promise<(() =>
     );
   };
   const counted = async (verbs: string) => {
-    const sentences = (await send('account.list', { run: null })).flatMap(({ recovery = [] }) => recovery);
+    const sentences = (await send('account.list', { run: null })).flatMap(({ account }) =>
+      account.events.flatMap(({ kind, text }) => (kind === 'data' ? text : [])),
+    );
     const pattern = new RegExp(`^Member ${member} (?:${verbs})\\D*(\\d+)`);
     return sentences.reduce((sum, sentence) => sum + Number(pattern.exec(String(sentence))?.[1] ?? 0), 0);
   };

@@ -122,7 +122,7 @@ function compareWait(
   const endMs = rows.find(({ end }) => end !== null)?.end?.atMs ?? Number.POSITIVE_INFINITY;
   const waits = recordedWaits(events, endMs).filter(
     ({ fromMs, toMs, isDisconnected }) =>
-      isDisconnected || failures.some((it) => toMs >= it.atMs && fromMs <= (it.account?.endedAtMs ?? toMs)),
+      isDisconnected || failures.some((it) => toMs >= it.atMs && fromMs <= (it.account.endedAtMs ?? toMs)),
   );
   // A client notices a cut only after a timeout. Which clients a member's fault has cut is not recorded.
   const sinceCuts = (kind: 'client' | 'clientLinks') =>
@@ -163,12 +163,12 @@ function compareLoss(events: readonly WitnessEvent[], { failures, kept }: Eviden
   const inLedger = (path: string) => path.startsWith('/ledger');
   const missing = pathsOf(events, 'created').filter((path) => inLedger(path) && !kept.has(path)).length;
   const reported = failures
-    .flatMap(({ account }) => account?.data ?? [])
+    .flatMap(({ account }) => account.data ?? [])
     .flatMap(({ kind, writes }) => (kind === 'lost' ? writes : []))
     .filter(({ session, path }) => session === events[0]?.session && inLedger(path))
     .reduce((sum, { count }) => sum + count, 0);
   const isUncertain = failures.some(({ account }) =>
-    /^At least|trees differed/.test(String(account?.answers.data)),
+    /^At least|trees differed/.test(String(account.summary.data)),
   );
   return ['lost writes', reported, missing, isUncertain ? reported <= missing : reported === missing];
 }

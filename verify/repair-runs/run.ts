@@ -298,10 +298,13 @@ async function checkAccounts(
     hasWrongClock: hasFault('skewClock'),
   });
   writeFileSync(join(run.folder, 'evidence.json'), JSON.stringify({ failures, record, lanes }));
-  for (const failure of failures) run.log(`${openingText(failure)} | ${failure.sentences.join(' ')}`);
+  for (const failure of failures) {
+    const { headline, service, clients } = failure.account.summary;
+    run.log(`${openingText(failure)} | ${headline} ${service} ${clients}`);
+  }
   const total = (kind: DataChange['kind']) =>
     failures
-      .flatMap(({ account }) => account?.data ?? [])
+      .flatMap(({ account }) => account.data ?? [])
       .reduce((sum, change) => sum + (change.kind === kind ? change.count : 0), 0);
   const { count, problems } = compareClients({ failures, faults, record, kept, memberAt, freezes });
   const losses = compareLosses({ failures, record, kept });
@@ -313,7 +316,9 @@ async function checkAccounts(
   const all = [...problems, ...drawn.problems, ...losses.problems];
   if (all.length > 0) throw new Error(all.join('; '));
   await checkRepairActors(run, failures);
-  if (failures.some(({ isOver, lastCauseAtMs }) => !isOver && lastCauseAtMs !== undefined))
+  if (
+    failures.some(({ account, lastCauseAtMs }) => account.endedAtMs === null && lastCauseAtMs !== undefined)
+  )
     throw new Error('an account has not ended');
   if (total('lost') === 0 && total('deleted') !== deletableTree.children + 1 - left.size)
     throw new Error(`${total('deleted')} znodes are reported as deleted, and ${left.size} are left`);
@@ -328,7 +333,7 @@ async function checkAccounts(
     throw new Error('writes were lost although a majority of the disks was intact');
   if (
     lostCount > 0 &&
-    failures.every(({ account }) => String(account?.answers.data).startsWith('No acknowledged'))
+    failures.every(({ account }) => String(account.summary.data).startsWith('No acknowledged'))
   )
     throw new Error(`the workload lost ${lostCount} writes, which no account reports`);
 }
@@ -337,7 +342,7 @@ async function checkAccounts(
 async function checkRepairActors(run: Run, failures: readonly FailureAccount[]): Promise<void> {
   const events = await send(run, 'timeline.read', { after: 0 });
   const actions = events.filter(({ kind }) => kind === 'autopilotActed');
-  const repairs = failures.flatMap(({ account }) => account?.events ?? []);
+  const repairs = failures.flatMap(({ account }) => account.events ?? []);
   const unfounded = repairs.find(
     ({ by, atMs }) => by === 'autopilot' && !actions.some((it) => it.atMs <= atMs),
   );

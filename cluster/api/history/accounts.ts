@@ -68,8 +68,8 @@ const affectedClient = observedClient.extend({
   /** Null unless the failure has ended the session. */
   end: sessionEnd.nullable(),
   text: displayText,
-  /** The text without the duration. It is absent in older recordings. */
-  outcome: displayText.optional(),
+  /** The text without the duration. */
+  outcome: displayText,
 });
 export type AffectedClient = z.infer<typeof affectedClient>;
 
@@ -116,10 +116,15 @@ export type TimeToHealth = z.infer<typeof timeToHealth>;
 
 /** What the account shows first. */
 const failureSummary = z.object({
-  /** It is absent in older recordings. */
-  opening: accountOpening.optional(),
+  opening: accountOpening,
   /** One short sentence that names what failed. */
   headline: displayText,
+  /** Why the service continued or stopped. */
+  service: displayText,
+  /** Whether acknowledged writes were lost. */
+  data: displayText,
+  /** What the clients have experienced, and what they have not recovered. */
+  clients: displayText,
   /** The total time in which no write could be committed. It grows while `isOngoing`. */
   writesStopped: z.object({ durationMs: z.number(), isOngoing: z.boolean(), isLowerBound: z.boolean() }),
   /** `count` is null while it is unknown whether an acknowledged write was lost. */
@@ -127,11 +132,8 @@ const failureSummary = z.object({
   sessionsLost: z.number(),
   /** One short sentence for each kind of loss: writes, deleted znodes, locks and what has not come back. */
   losses: z.array(displayText).readonly(),
-  /** The losses that neither the figures nor the lanes state, and what has come back. It is absent in older recordings. */
-  notes: z
-    .array(z.object({ text: displayText, isLoss: z.boolean() }))
-    .readonly()
-    .optional(),
+  /** The losses that neither the figures nor the lanes state, and what has come back. */
+  notes: z.array(z.object({ text: displayText, isLoss: z.boolean() })).readonly(),
   /** What the workload's application has experienced. Null if none ran. */
   workload: z.object({ verdict: z.enum(['ok', 'failed', 'unknown']), text: displayText }).nullable(),
   /** One sentence that says who ended the outage, or else who made the last repair, and when. Null before the first repair. */
@@ -144,10 +146,9 @@ const failureSummary = z.object({
 export type FailureSummary = z.infer<typeof failureSummary>;
 
 const accountFacts = z.object({
-  /** It is absent in older recordings. */
-  summary: failureSummary.optional(),
+  summary: failureSummary,
+  /** Null until the ensemble is healthy again. */
   endedAtMs: z.number().nullable(),
-  answers: z.object({ service: displayText, data: displayText, clients: displayText }),
   events: z
     .array(
       z.object({
@@ -163,8 +164,8 @@ const accountFacts = z.object({
   /** The first of `clientCount` affected clients. */
   clients: z.array(affectedClient).readonly(),
   clientCount: z.number(),
-  /** The first of the items that have not come back. The field is absent in older recordings. */
-  outstanding: z.array(outstandingItem).readonly().optional(),
+  /** The first of the items that have not come back. */
+  outstanding: z.array(outstandingItem).readonly(),
   hasUndismissedLoss: z.boolean(),
   /** The failure lasts, or some of its effects are not known yet. */
   isChanging: z.boolean(),
@@ -174,24 +175,13 @@ export type AccountFacts = z.infer<typeof accountFacts>;
 const failureAccount = z.object({
   id: z.number(),
   atMs: z.number(),
-  /** The time of the last observed cause. It is absent if no cause was observed, and in older recordings. */
+  /** The time of the last observed cause. It is absent if no cause was observed. */
   lastCauseAtMs: z.number().optional(),
-  /** What happened, why the service continued or stopped, and what the clients saw. */
-  sentences: z.array(displayText).max(3).readonly(),
-  /** What is still wrong, or why the outage lasts. This and the next three fields are absent in older recordings. */
+  /** What is still wrong, or why the outage lasts. It is absent once the failure is over. */
   state: displayText.optional(),
   /** What the failure shows about consensus, which answers the question of an experiment. */
   answer: displayText.optional(),
-  /** What the repair did to the data. */
-  recovery: z.array(displayText).readonly().optional(),
-  marks: z
-    .array(z.object({ kind: z.enum(['cause', 'election', 'repair']), atMs: z.number() }))
-    .readonly()
-    .optional(),
-  /** The ensemble is healthy again. */
-  isOver: z.boolean(),
-  /** It is absent in older recordings. */
-  account: accountFacts.optional(),
+  account: accountFacts,
 });
 export type FailureAccount = z.infer<typeof failureAccount>;
 

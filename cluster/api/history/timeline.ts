@@ -120,8 +120,7 @@ export type AccountOpening = z.infer<typeof accountOpening>;
 export const lanes = timeRange.extend({
   /** The range of time for which lanes are kept. It ends at the present. */
   recorded: timeRange,
-  /** It is absent in older reports. */
-  engine: z.enum(engineNames).optional(),
+  engine: z.enum(engineNames),
   /** The latest failure that the states alone show, in a drill or on a connection. `toMs` is null while it lasts. */
   observed: z
     .object({
@@ -129,7 +128,7 @@ export const lanes = timeRange.extend({
       toMs: z.number().nullable(),
       /** What has happened to the members. */
       headline: displayText,
-      /** It is absent in older reports. */
+      /** It is absent if the headline is all that may be said, as while it would answer a drill's question. */
       opening: accountOpening.optional(),
     })
     .optional(),

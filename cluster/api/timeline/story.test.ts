@@ -32,6 +32,7 @@ const mark = (kind: LaneMark['kind'], atMs: number, text: string = kind, members
 function lanesWith(parts: Partial<Lanes>): Lanes {
   return {
     ...range,
+    engine: 'raft',
     recorded: range,
     writes: [],
     members: [],

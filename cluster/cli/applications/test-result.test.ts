@@ -61,6 +61,7 @@ const result: TestResult = {
       output: [markup],
       lanes: {
         ...range,
+        engine: 'raft',
         recorded: range,
         writes: [],
         members: [],

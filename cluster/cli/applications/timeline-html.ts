@@ -1,6 +1,5 @@
 /** Draws the lanes of a round for the report, which has no scripts. */
 
-import { defaultEngine } from '#api/engine/engines.ts';
 import type { Lanes } from '#api/history/timeline.ts';
 import { describeTimeline } from '#api/timeline/describe-timeline.ts';
 import { savedLaneStyle, savedTimeline } from '#api/timeline/saved-timeline.ts';
@@ -9,7 +8,7 @@ import type { Html } from '#base/html.ts';
 export const timelineStyle = savedLaneStyle;
 
 export function timelineHtml(lanes: Lanes): Html {
-  const data = describeTimeline(lanes, { engine: lanes.engine ?? defaultEngine, localize: String });
+  const data = describeTimeline(lanes, { engine: lanes.engine, localize: String });
   const originMs = lanes.marks.find(({ kind }) => kind === 'fault')?.atMs ?? lanes.fromMs;
   return savedTimeline(data, { range: lanes, originMs, label: 'Timeline' });
 }

@@ -100,29 +100,27 @@ function explain(id: number | undefined, options: Options): Promise<void> {
 }
 
 function accountBlocks(
-  { id, atMs, sentences, state, account }: FailureAccount,
+  { id, atMs, state, account }: FailureAccount,
   lanes: Lanes | undefined,
   options: Options,
 ): readonly (readonly string[])[] {
-  if (account === undefined) return [];
-  const { summary, answers, endedAtMs, data, clients, clientCount, events } = account;
-  const opening = summary?.opening;
+  const { summary, endedAtMs, data, clients, clientCount, events } = account;
   const section = (title: string, lines: readonly string[]) =>
     lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)];
   const period =
     endedAtMs === null ? `since ${clockTime(atMs)}` : `${clockTime(atMs)} to ${clockTime(endedAtMs)}`;
   return [
-    section(`Failure ${id} (${period}): ${opening?.headline ?? sentences[0]}`, [
-      ...(opening === undefined ? [] : openingLines(opening)),
-      `Cause    ${sentences[0]}`,
-      `Service  ${answers.service} ${state ?? ''}`.trimEnd(),
-      `Data     ${answers.data}`,
-      `Clients  ${answers.clients}`,
-      ...(summary?.workload ? [`Traffic  ${summary.workload.text}`] : []),
-      ...(summary === undefined ? [] : repairLines(summary)),
+    section(`Failure ${id} (${period}): ${summary.opening.headline}`, [
+      ...openingLines(summary.opening),
+      `Cause    ${summary.headline}`,
+      `Service  ${summary.service} ${state ?? ''}`.trimEnd(),
+      `Data     ${summary.data}`,
+      `Clients  ${summary.clients}`,
+      ...(summary.workload ? [`Traffic  ${summary.workload.text}`] : []),
+      ...repairLines(summary),
     ]),
     section('Timeline', lanes === undefined ? [] : laneLines(lanes)),
-    section('Not recovered', outstandingLines(account.outstanding ?? [])),
+    section('Not recovered', outstandingLines(account.outstanding)),
     section(
       'Data',
       data.flatMap((change) => changeLines(change, options)),

@@ -5,6 +5,7 @@ it('draws a stop that is shorter than one character, and explains only the chara
   const range = { fromMs: 0, toMs: 56_000 };
   const lines = laneLines({
     ...range,
+    engine: 'raft',
     recorded: range,
     writes: [
       { fromMs: 0, toMs: 2_100, state: 'acknowledged' },

@@ -92,7 +92,16 @@ describe('the HTML report', () => {
     const marks = [
       { kind: 'election', atMs: at(4_000), members: [2], label: 'Elected', text: 'Member 2 won.', by: null },
     ] as const;
-    const lanes = { ...range, recorded: range, writes, members: [], clients: [], marks, isCoarse: false };
+    const lanes = {
+      ...range,
+      engine: 'raft' as const,
+      recorded: range,
+      writes,
+      members: [],
+      clients: [],
+      marks,
+      isCoarse: false,
+    };
     const commands = [{ atMs: 6_000, member: 3, text: 'ls <data>' }];
     const page = renderHtmlReport({ ...sample, actions: [], lanes, commands }, [], 'en');
     const opening = page.slice(page.indexOf('<header>'), page.indexOf('class="takeaways"'));

@@ -79,7 +79,8 @@ function spansAfter(fromMs: number, lanes: Lanes): Lanes {
 }
 
 /** A report of an earlier release has no lanes, but the result of the service's probe in each second. */
-function lanesOf({ lanes, seconds, sleeps = [] }: DrillReport, injectedAtMs: number): Lanes {
+function lanesOf(report: DrillReport, injectedAtMs: number): Lanes {
+  const { lanes, seconds, sleeps = [] } = report;
   const since = (wallMs: number) => toRunTime(wallMs, sleeps) - injectedAtMs;
   const shift = <Span extends TimeRange>(span: Span) => ({
     ...span,
@@ -108,7 +109,16 @@ function lanesOf({ lanes, seconds, sleeps = [] }: DrillReport, injectedAtMs: num
     state: probe === 'good' ? ('acknowledged' as const) : ('stopped' as const),
   }));
   const range = { fromMs: writes[0]?.fromMs ?? 0, toMs: writes.at(-1)?.toMs ?? 0 };
-  return { ...range, recorded: range, writes, members: [], clients: [], marks: [], isCoarse: false };
+  return {
+    ...range,
+    engine: engineOf(report),
+    recorded: range,
+    writes,
+    members: [],
+    clients: [],
+    marks: [],
+    isCoarse: false,
+  };
 }
 
 function lossMarks({ writesAtRisk }: DrillReport, labels: ReportLabels): readonly Mark[] {

@@ -15,6 +15,7 @@ export function sampleLanes(): Lanes {
   const fault = { kind: 'fault', atMs: laneFaultMs, members: [2], by: null } as const;
   return {
     ...whole,
+    engine: 'raft',
     recorded: { fromMs: noon - 600_000, toMs: noon },
     writes: [
       { ...before, state: 'acknowledged' },
@@ -69,6 +70,7 @@ export function fullLanes(members: readonly number[], toMs: number): Lanes {
   const fault = { kind: 'fault', members, by: null, label: 'Kill', text: 'It was killed.' } as const;
   return {
     ...range,
+    engine: 'raft',
     recorded: range,
     writes,
     members: members.map((member) => ({

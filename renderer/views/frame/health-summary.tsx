@@ -67,16 +67,14 @@ function HealthPopover({
   // Healthy members are no reason for green beside a loss, or while a client is without service.
   const hasLoss = useSelect((state) =>
     selectFailures(state).some(
-      ({ account }) => account?.hasUndismissedLoss || account?.clients.some(({ isWaiting }) => isWaiting),
+      ({ account }) => account.hasUndismissedLoss || account.clients.some(({ isWaiting }) => isWaiting),
     ),
   );
   const { icon: Icon, colors: levelColors } =
     healthStyles[clientsHeadline === null ? health.level : 'degraded'];
   const colors = hasLoss && health.level === 'healthy' ? 'bg-sunken text-ink-2' : levelColors;
   // The account dates a stop by the last write, which is earlier than the change of the health.
-  const stoppedAtMs = useSelect(
-    (state) => selectFailures(state).at(-1)?.account?.summary?.opening?.stoppedAtMs,
-  );
+  const stoppedAtMs = useSelect((state) => selectFailures(state).at(-1)?.account.summary.opening.stoppedAtMs);
   const count = useSelect(selectIsUnassisted) ? 0 : health.reasons.length;
   return (
     <Popover

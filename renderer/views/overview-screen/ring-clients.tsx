@@ -99,7 +99,7 @@ export function RingClients({
 function useClients({ members }: EnsembleView) {
   const isChanging = useSelect(
     ({ queries }) =>
-      selectQuery(queries, 'account.list', { run: null }).last?.value.at(-1)?.isOver === false ||
+      selectQuery(queries, 'account.list', { run: null }).last?.value.at(-1)?.account.endedAtMs === null ||
       selectQuery(queries, 'session.byMember', {}).last?.value.some(({ unserved }) => unserved > 0),
   );
   const { query, refetch } = useQuery('session.byMember', {}, { everyMs: isChanging ? pollMs : null });

@@ -48,10 +48,10 @@ function Effect({ needsRoom }: { readonly needsRoom: boolean }) {
   const handle = useZoom(fitted, null);
   const localize = useLocalize();
   const observed = useObservedHeadline(fitted.lanes);
-  const opening = account.shown?.account?.summary?.opening;
+  const opening = account.shown?.account.summary.opening;
   // Null means that the failure lasts. One that had ended before the screen was opened is not its effect.
   const endedAtMs =
-    account.shown === undefined ? fitted.lanes?.observed?.toMs : account.shown.account?.endedAtMs;
+    account.shown === undefined ? fitted.lanes?.observed?.toMs : account.shown.account.endedAtMs;
   if (endedAtMs === undefined || (endedAtMs !== null && endedAtMs < openedAtMs)) return null;
   const Chevron = isFolded ? ChevronUp : ChevronDown;
   const tools = (

@@ -21,18 +21,18 @@ describe('the account of a failure', () => {
         'No client was connected.',
       ],
     ]);
-    expect(scene.service.list()[0]?.sentences.map(inChinese)[0]).toBe('领导者（成员 1）被杀掉。');
+    expect(inChinese(scene.account?.summary.headline ?? '')).toBe('领导者（成员 1）被杀掉。');
   });
 
   it('keeps its figures while the member stays down, and is over once the ensemble is healthy', async () => {
     const scene = new Scene().killLeader().run(5);
     expect(scene.texts[0]?.[1]).toContain('stopped for 93 ms');
-    expect(scene.service.list()[0]?.isOver).toBe(false);
+    expect(scene.account?.endedAtMs).toBeNull();
     await scene
       .set([follows, ledIn(3), follows], 'healthy')
       .event('memberStarted', 1)
       .settle();
-    expect(scene.service.list()).toMatchObject([{ isOver: true }]);
+    expect(scene.service.list()).toMatchObject([{ account: { endedAtMs: expect.any(Number) } }]);
   });
 
   it('is one failure if the election is reported before the exit', () => {
@@ -96,8 +96,10 @@ describe('the account of a failure', () => {
   it('lasts until a slow disk is healed', () => {
     const slowDisk = { kind: 'slowDisk', delayMs: 300 } as const;
     const scene = new Scene().fault(slowDisk, 2).run(10);
-    expect(scene.service.list()).toMatchObject([{ isOver: false }]);
-    expect(scene.fault(slowDisk, 2, 'healed').run(5).service.list()).toMatchObject([{ isOver: true }]);
+    expect(scene.service.list()).toMatchObject([{ account: { endedAtMs: null } }]);
+    expect(scene.fault(slowDisk, 2, 'healed').run(5).service.list()).toMatchObject([
+      { account: { endedAtMs: expect.any(Number) } },
+    ]);
   });
 
   it('finds a process that was suspended from outside', () => {
@@ -124,7 +126,7 @@ describe('the account of a failure', () => {
     const scene = new Scene().client(5, 1);
     scene.set([{ process: { kind: 'up', pid: 7 }, ageMs: 0 }, ledIn(3), follows], 'degraded');
     scene.event(state === 'paused' ? 'memberPaused' : 'leaderLost', 1).event('leaderElected', 2, { term: 3 });
-    expect(String(scene.wait(5_000).account?.answers.clients)).toMatch(expected);
+    expect(String(scene.wait(5_000).account?.summary.clients)).toMatch(expected);
   });
 
   it.each([
@@ -140,11 +142,11 @@ describe('the account of a failure', () => {
         .set([ledIn(2), follows, { process: { kind: 'paused', pid: 7 }, ageMs: 100 }], 'degraded');
       scene.suspendedPid = 7;
       scene.event('memberPaused', 3).wait(5_000);
-      const counts = () => scene.service.list().map(({ account }) => account?.clients.length);
+      const counts = () => scene.service.list().map(({ account }) => account.clients.length);
       expect(counts()).toEqual([0, 1]);
       await end(scene);
       expect(counts()).toEqual([0, 1]);
-      expect(String(scene.account?.answers.clients)).toMatch(text);
+      expect(String(scene.account?.summary.clients)).toMatch(text);
     },
   );
 
@@ -172,7 +174,7 @@ describe('the account of a failure', () => {
   it.each(faultKinds.filter((kind) => kind !== 'kill' && kind !== 'stop'))(
     'names the effect of %s',
     (kind) => {
-      const [cause] = new Scene().fault(faultSchema.parse({ kind }), 2).service.list()[0]?.sentences ?? [];
+      const cause = new Scene().fault(faultSchema.parse({ kind }), 2).account?.summary.headline;
       expect(String(cause)).toMatch(/member 2/i);
       expect(String(cause)).not.toMatch(/fault|inject|undefined|null/);
       expect(inChinese(cause ?? '')).toContain('成员 2');
@@ -236,7 +238,9 @@ describe('the account of a failure', () => {
 
   it("adds the workload's verdict, and claims nothing that it has not verified", () => {
     const scene = new Scene().killLeader().event('workloadStopped', 1, { acknowledged: 90, unverified: 90 });
-    expect(String(scene.service.list()[0]?.recovery?.at(-1))).toContain('90 could not be verified');
+    expect(String(scene.account?.events.findLast(({ kind }) => kind === 'data')?.text)).toContain(
+      '90 could not be verified',
+    );
   });
 
   it('lasts until a restarted member has received what it missed', () => {

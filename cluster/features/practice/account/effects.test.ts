@@ -19,7 +19,7 @@ const writesUpTo = (count: number) =>
 describe('the account of the clients', () => {
   it("gives the move and the wait of a client, and leaves out an idle one and the console's", async () => {
     const scene = new Scene().client(1, 1).client(2, 3).client(3, 1, { role: 'console' }).killLeader();
-    expect(String(scene.account?.answers.clients)).toContain('1 client is without service');
+    expect(String(scene.account?.summary.clients)).toContain('1 client is without service');
     await restartLeader(scene.wait(307).client(1, 2, { openedAtMs: scene.nowMs }));
     expect(scene.account?.clients).toMatchObject([
       { session: '1', firstMember: 1, lastMember: 2, withoutServiceMs: 400, end: null },
@@ -48,7 +48,7 @@ describe('the account of the clients', () => {
       },
       { end: { loss: { locks: [{ path: '/lock', wasHeld: false }] } } },
     ]);
-    expect(inChinese(scene.account?.answers.clients ?? '')).toContain('2 个会话已过期');
+    expect(inChinese(scene.account?.summary.clients ?? '')).toContain('2 个会话已过期');
     expect(scene.emitted).toMatchObject([{ kind: 'sessionsExpired', facts: { sessions: 2 } }]);
   });
 
@@ -64,7 +64,7 @@ describe('the account of the clients', () => {
     await restartLeader(scene);
     await scene.expire([1]);
     expect(scene.service.list()).toMatchObject([
-      { isOver: true, account: { clients: [{ end: { kind: 'expired' } }] } },
+      { account: { endedAtMs: expect.any(Number), clients: [{ end: { kind: 'expired' } }] } },
     ]);
   });
 
@@ -87,7 +87,7 @@ describe('the account of the data', () => {
       fc.asyncProperty(fc.nat(30), fc.nat(30), async (written, kept) => {
         const scene = new Scene().client(1, 3).write(writesUpTo(written));
         scene.keptCounter = kept;
-        expect(String(scene.killLeader().account?.answers.data)).toContain('unknown');
+        expect(String(scene.killLeader().account?.summary.data)).toContain('unknown');
         await restartLeader(scene);
         expect(scene.account?.data.map(({ count }) => count)).toEqual(written > kept ? [written - kept] : []);
       }),
@@ -98,14 +98,14 @@ describe('the account of the data', () => {
     const scene = new Scene();
     scene.keptCounter = null;
     await restartLeader(scene.killLeader());
-    expect(String(scene.account?.answers.data)).toContain('cannot be ruled out');
+    expect(String(scene.account?.summary.data)).toContain('cannot be ruled out');
   });
 
   it('gives a lower bound if a member crashed while it batched its reports', async () => {
     const scene = new Scene().client(1, 3).write(writesUpTo(5)).traffic({ isBatching: true });
     scene.keptCounter = 2;
     await restartLeader(scene.killLeader());
-    expect(String(scene.account?.answers.data)).toBe('At least 3 acknowledged writes were lost, in /app.');
+    expect(String(scene.account?.summary.data)).toBe('At least 3 acknowledged writes were lost, in /app.');
   });
 
   it('keeps a loss through later failures until it is dismissed', async () => {
@@ -141,7 +141,7 @@ describe('the account of the data', () => {
     deleteAll('/shop').run(60);
     scene.view = { ...scene.view, health: { ...scene.view.health, reasons: [{ ...finding, left: 50 }] } };
     deleteAll('/jobs').run(1);
-    expect(scene.service.list().map(({ account }) => account?.summary?.losses.map(String))).toEqual([
+    expect(scene.service.list().map(({ account }) => account.summary.losses.map(String))).toEqual([
       ['Session 0x1 deleted 2 znodes in /shop.'],
       ['Session 0x1 deleted 2 znodes in /jobs.'],
     ]);

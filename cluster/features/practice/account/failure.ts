@@ -212,29 +212,23 @@ export class Failure {
     const isOver = endedAtMs !== null;
     const { answer: impact, delays, ...affected } = this.clients.describe(now);
     const { outstanding, sentences, missing, replaced } = this.recovery.describe(now.count);
-    const clients = joinText([...sentences, impact], ' ');
     const answer = this.experimentAnswer ?? this.#answerWith(delays);
-    const service = this.outcome.describe(this.#view);
-    const headline = headlineOf(this.#causes);
     const { writesLost, losses, notes } = this.data.summarize({ isChecked: isOver || now.isChecked });
-    const data = this.data.answer({ isChecked: isOver || now.isChecked });
     const state = isOver ? null : describeState(this.#view);
-    const events = this.#orderedEvents();
     const observedAtMs = this.#causes.filter(isObservedCause).map((cause) => cause.atMs);
     return {
       id,
       atMs,
       ...(observedAtMs.length > 0 && { lastCauseAtMs: Math.max(...observedAtMs) }),
-      sentences: [headline, service, clients],
       ...(state !== null && { state }),
       ...(answer !== null && { answer }),
-      recovery: events.filter(({ kind }) => kind === 'data').map(({ text }) => text),
-      marks: events.flatMap(({ kind, atMs }) => (kind === 'data' ? [] : { kind, atMs })),
-      isOver,
       account: {
         summary: {
           opening: this.#open(now, delays),
-          headline,
+          headline: headlineOf(this.#causes),
+          service: this.outcome.describe(this.#view),
+          data: this.data.answer({ isChecked: isOver || now.isChecked }),
+          clients: joinText([...sentences, impact], ' '),
           writesStopped: this.outcome.writesStopped,
           writesLost,
           sessionsLost: this.clients.ended.length,
@@ -253,8 +247,7 @@ export class Failure {
           comparison: now.comparison,
         },
         endedAtMs,
-        answers: { service, data, clients },
-        events,
+        events: this.#orderedEvents(),
         data: this.data.changes(now.count),
         ...affected,
         outstanding,

@@ -67,7 +67,7 @@ describe('the lanes of the members and the writes', () => {
       .write(write, later)
       .wait(1);
     expect(scene.lanes().writes).toBe('0 acknowledged, 500 stopped, 805 acknowledged');
-    expect(scene.account?.summary?.writesStopped.durationMs).toBe(305);
+    expect(scene.account?.summary.writesStopped.durationMs).toBe(305);
     expect(scene.lanes().members[1]).toBe('0 follower 2, 500 electing, 805 leader 3');
     expect(scene.lanes().marks).toContain('805 Member 2 elected');
   });
@@ -81,7 +81,7 @@ describe('the lanes of the members and the writes', () => {
       .wait(500)
       .write(write, { term: 3, member: 3 });
     scene.set([down, ledIn(3), following(2, 3)], 'degraded').event('leaderElected', 2, { term: 3 });
-    expect(scene.account?.summary?.writesStopped.durationMs).toBe(770);
+    expect(scene.account?.summary.writesStopped.durationMs).toBe(770);
   });
 
   it('show a stop while a paused leader has no successor, whatever the others report', () => {
@@ -100,7 +100,7 @@ describe('the lanes of the members and the writes', () => {
       .run(2)
       .set([down, down, electing], 'noQuorum')
       .event('memberKilled', 2);
-    expect(String(scene.account?.summary?.headline)).toBe(
+    expect(String(scene.account?.summary.headline)).toBe(
       'The leader (member 1) was killed, and then its successor (member 2).',
     );
   });
@@ -111,7 +111,7 @@ describe('the lanes of the members and the writes', () => {
       .set([ledIn(2), down, following(1, 2)], 'degraded')
       .event('memberKilled', 2);
     scene.run(1).event('alertRaised', 2, {}, { finding });
-    expect(String(scene.account?.summary?.headline)).toBe(
+    expect(String(scene.account?.summary.headline)).toBe(
       'Member 2 was killed, and the data directory of member 2 was found missing.',
     );
   });
@@ -255,7 +255,7 @@ describe('the lanes of the clients', () => {
 
   it("count a holder's time from its cut, and pass the lock on at its expiry", async () => {
     const scene = cutOff(contenders(), 'active').run(4);
-    expect(String(scene.account?.summary?.headline)).toBe('a was cut off from every member.');
+    expect(String(scene.account?.summary.headline)).toBe('a was cut off from every member.');
     await scene.client(1, 1, { closedAtMs: scene.nowMs }).run(2).expire([1]);
     expect(scene.lanes()).toMatchObject({
       clients: [
@@ -268,7 +268,7 @@ describe('the lanes of the clients', () => {
       clients: [{ withoutServiceMs: 6_000 }],
       summary: { sessionsLost: 1 },
     });
-    expect(scene.account?.summary?.losses.map(String)).toEqual(['a lost the lock /lock.']);
+    expect(scene.account?.summary.losses.map(String)).toEqual(['a lost the lock /lock.']);
   });
 
   it('continue with the new session of the same client, which the range includes', async () => {

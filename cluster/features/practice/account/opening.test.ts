@@ -4,7 +4,7 @@ import { follows } from '#control/supervisor/testing/sample-ensemble.ts';
 import { down, ledIn, Scene } from './testing/scene.ts';
 
 const openingOf = (scene: Scene) => {
-  const { headline, reason } = scene.account?.summary?.opening ?? {};
+  const { headline, reason } = scene.account?.summary.opening ?? {};
   return [headline, reason].map(String);
 };
 const causesOf = (scene: Scene) =>

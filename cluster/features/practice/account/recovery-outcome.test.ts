@@ -18,7 +18,7 @@ const check = (scene: Scene, path = '/') => scene.service.clients.check(path);
 async function outstanding(scene: Scene): Promise<readonly string[]> {
   await scene.settle();
   await scene.settle();
-  const items = scene.service.list().flatMap(({ account }) => account?.outstanding ?? []);
+  const items = scene.service.list().flatMap(({ account }) => account.outstanding ?? []);
   expect(check(scene).isRecovered).toBe(items.length === 0 && scene.activeFaults.length === 0);
   return items.map(({ kind, path }) => `${kind} ${path}`);
 }
@@ -73,10 +73,10 @@ describe('a lost ephemeral znode', () => {
     const scene = create(connect(new Scene(), 1), 1, '/services/orders/worker-1');
     await expire(scene, 1);
     await outstanding(create(scene.client(2, 1, { openedAtMs: scene.nowMs }), 2, successor));
-    const texts = [check(scene).notes, scene.account?.summary?.notes?.map(({ text }) => text)];
+    const texts = [check(scene).notes, scene.account?.summary.notes.map(({ text }) => text)];
     const pair = `${successor} in place of /services/orders/worker-1.`;
     expect(texts.map((it) => String(it).includes(pair))).toEqual([isNamed, isNamed]);
-    expect(String(scene.account?.answers.clients).includes('Recovered')).toBe(!isNamed);
+    expect(String(scene.account?.summary.clients).includes('Recovered')).toBe(!isNamed);
   });
 
   it('is not replaced by the unrelated znode of a client that has stayed connected', async () => {
@@ -200,7 +200,7 @@ describe('a lost watch', () => {
     expect(await outstanding(connect(scene, 2, { '/shared': 'change' }))).toEqual(lost);
     connect(scene, 3, { '/alone': 'children', '/shared': 'change', '/tree': 'persistentRecursive' });
     expect(await outstanding(scene)).toEqual(['watch /absent']);
-    expect(String(scene.account?.answers.clients)).toMatch(/^Not recovered: \/absent. Recovered: \/alone,/);
+    expect(String(scene.account?.summary.clients)).toMatch(/^Not recovered: \/absent. Recovered: \/alone,/);
   });
 
   it.each([

@@ -121,7 +121,7 @@ describe('the summary of a failure', () => {
     const announce = () => scene.event('autopilotActed', 3, { act: 'start' });
     killAndStart(scene, { seconds: 1, member: 3 }, announce);
     expect(String(summaryOf(scene)?.repair)).toBe('The autopilot started member 3 after 1 s.');
-    expect(scene.service.list().map(({ account }) => String(account?.summary?.comparison?.text))).toEqual(
+    expect(scene.service.list().map(({ account }) => String(account.summary.comparison?.text))).toEqual(
       Array(2).fill('Time to health: 12 s by hand, 2 s with the autopilot.'),
     );
     scene.fault(slowDisk, 2).run(2).fault(slowDisk, 2, 'healed').run(2);

@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { sampleFailure } from '#api/testing/sample-failure.ts';
 import { FakeSupervisor } from '#app/testing/fake-supervisor.ts';
 import { ok } from '#base/result.ts';
 import { workloadMessages } from '#i18n/messages/workload.en.ts';
@@ -34,7 +35,9 @@ it('reads each part independently', async () => {
 it("keeps a drill's failures, and reads a recording from before they were kept", async () => {
   expect(await readFailures(file)).toEqual(ok([]));
   const diagram = { members: [1], rows: [], omitted: 0 };
-  const failures = [{ id: 1, atMs: 5, isOver: true, sentences: [workloadMessages.noQuorum], diagram }];
+  const failures = [
+    { ...sampleFailure({ id: 1, atMs: 5 }, { service: workloadMessages.noQuorum }), diagram },
+  ];
   const recorder = new EnsembleRecorder(new FakeSupervisor(), drillRecordingLimits);
   writeFileSync(file, encodeRecording({ ...(await recorder.finish()), failures }));
   expect(await readFailures(file)).toEqual(ok(failures));

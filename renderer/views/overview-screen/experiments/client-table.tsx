@@ -14,9 +14,8 @@ export function ClientTable({
   account,
   outcomes,
 }: {
-  readonly account:
-    | AccountFacts
-    | undefined /** The waits that the account shows. They include the time until a new session. */;
+  readonly account: AccountFacts | undefined;
+  /** The waits that the account shows. They include the time until a new session. */
   readonly outcomes: readonly ClientOutcome[];
 }) {
   const t = useTranslate();
@@ -36,17 +35,7 @@ export function ClientTable({
         </thead>
         <tbody>
           {clients.map(
-            ({
-              session,
-              name,
-              firstMember,
-              lastMember,
-              withoutServiceMs,
-              isUpperBound,
-              end,
-              text,
-              outcome,
-            }) => (
+            ({ session, name, firstMember, lastMember, withoutServiceMs, isUpperBound, end, outcome }) => (
               <tr key={session} className="border-t border-line">
                 <th scope="row" className="min-w-36 font-medium wrap-anywhere">
                   <a
@@ -63,7 +52,7 @@ export function ClientTable({
                       `${isUpperBound ? '≤ ' : ''}${duration(withoutServiceMs)}`,
                   )}
                 </td>
-                <td className={end === null ? 'text-ink-2' : 'text-bad'}>{localize(outcome ?? text)}</td>
+                <td className={end === null ? 'text-ink-2' : 'text-bad'}>{localize(outcome)}</td>
               </tr>
             ),
           )}

@@ -67,10 +67,11 @@ function useRunningExperiment() {
   const { experiment, shown } = useShownFailure();
   if (experiment === null || experiment.stage.kind === 'failed' || experiment.stage.kind === 'cancelled')
     return null;
-  const [first = 0, ...later] = (shown?.marks ?? []).flatMap(({ kind, atMs }) =>
+  const [first = 0, ...later] = (shown?.account.events ?? []).flatMap(({ kind, atMs }) =>
     kind === 'cause' && atMs >= experiment.startedAtMs ? atMs : [],
   );
-  return shown?.isOver || later.some((atMs) => atMs - first > injectionMsMax) ? null : experiment.name;
+  const isOver = shown !== undefined && shown.account.endedAtMs !== null;
+  return isOver || later.some((atMs) => atMs - first > injectionMsMax) ? null : experiment.name;
 }
 
 function Experiments({ isBusy }: { readonly isBusy: boolean }) {

@@ -3,6 +3,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { faultRequest } from '#api/faults/faults.ts';
 import type { FailureSummary, RecordedFailure } from '#api/history/accounts.ts';
 import type { NextStep } from '#api/recovery/next-step.ts';
+import { sampleFailure } from '#api/testing/sample-failure.ts';
 import { workloadRequest } from '#api/workload/workload.ts';
 import { laneFaultMs, sampleLanes } from '#renderer/store/testing/lane-samples.ts';
 import { sampleVerdict } from '#renderer/store/testing/sample-verdict.ts';
@@ -127,8 +128,11 @@ describe('the experiments', () => {
     ['show an earlier failure that their fault has joined', noon + 1_000, 1],
     ['hide a failure that ended before them', noon - 1_000, 0],
   ])('%s', async (_title, lastCauseAtMs, count) => {
-    const sentences = ['The network was cut.', 'The service has stopped.'];
-    const failure = { id: 1, atMs: noon - 1_000, lastCauseAtMs, isOver: false, sentences };
+    const failure = sampleFailure(
+      { id: 1, atMs: noon - 1_000, lastCauseAtMs },
+      { headline: 'The network was cut.' },
+      { endedAtMs: null },
+    );
     scripted.server.responses.set('account.list', [failure]);
     await open();
     await click(/Lose the quorum/);
@@ -239,11 +243,11 @@ it('explains a failure from any source, steps through it and offers its repair',
     sentences: [`${title} happened.`],
   }));
   const failure: RecordedFailure = {
-    id: 1,
-    atMs: noon,
-    isOver: false,
-    sentences: ['The leader was killed.', 'Member 1 was elected.', 'Clients waited 90 ms.'],
-    state: 'Still to repair: member 2 is down.',
+    ...sampleFailure(
+      { id: 1, atMs: noon, state: 'Still to repair: member 2 is down.' },
+      { headline: 'The leader was killed.' },
+      { endedAtMs: null },
+    ),
     diagram: { members: [1, 2, 3], rows, omitted: 0 },
   };
   await open();
@@ -297,20 +301,12 @@ it('keeps an earlier loss in view, with its account one click away', async () =>
     writes: [],
     restore: null,
   } as const;
-  const account = {
-    endedAtMs: noon,
-    answers: { service: '', data: text, clients: '' },
-    events: [],
-    data: [lost],
-    clients: [],
-    clientCount: 0,
-    hasUndismissedLoss: true,
-    isChanging: false,
-  };
-  scripted.server.responses.set('account.dismiss', null).set('account.list', [
-    { id: 1, atMs: noon, isOver: true, sentences: ['The disks failed.'], account },
-    { id: 2, atMs: noon, isOver: true, sentences: ['A member stalled.'] },
-  ]);
+  scripted.server.responses
+    .set('account.dismiss', null)
+    .set('account.list', [
+      sampleFailure({ id: 1, atMs: noon }, { data: text }, { data: [lost], hasUndismissedLoss: true }),
+      sampleFailure({ id: 2, atMs: noon }),
+    ]);
   await open();
   screen.getByRole('link', { name: 'Data was lost' });
   await click(/54 writes were lost/);
@@ -322,7 +318,7 @@ it('keeps an earlier loss in view, with its account one click away', async () =>
 
 describe('the account', () => {
   const timeToHealth = (failure: number, durationMs: number) => ({ failure, durationMs, repairedBy: [] });
-  const summary: FailureSummary = {
+  const summary: Partial<FailureSummary> = {
     headline: 'The leader (member 2) was killed.',
     writesStopped: { durationMs: 60, isOngoing: false, isLowerBound: false },
     writesLost: { count: 0, isLowerBound: false },
@@ -334,12 +330,12 @@ describe('the account', () => {
     comparison: null,
   };
   async function show(change: Partial<FailureSummary>, hash = '') {
-    const lists = { events: [], data: [], clients: [], clientCount: 0 };
-    const state = { endedAtMs: hash === '' ? noon : null, hasUndismissedLoss: false, isChanging: false };
-    const answers = { service: '', data: '', clients: '' };
-    const account = { ...lists, ...state, answers, summary: { ...summary, ...change } };
     scripted.server.responses.set('account.list', [
-      { id: 1, atMs: laneFaultMs, isOver: true, sentences: [], account },
+      sampleFailure(
+        { id: 1, atMs: laneFaultMs },
+        { ...summary, ...change },
+        { endedAtMs: hash === '' ? noon : null },
+      ),
     ]);
     await open(hash);
     await scripted.advance(0);
@@ -352,9 +348,9 @@ describe('the account', () => {
     account.getByRole('heading', { name: 'The leader (member 2) was killed.' });
     expect(figures()).toEqual(['60 ms', '0', '1']);
     expect(account.getAllByRole('listitem').map(({ textContent }) => textContent)).toEqual([
+      'worker-a has lost the lock /jobs.',
       '0The leader was ended by SIGKILL. ',
       'worker-a: waited ≥ 60 ms, lost its session',
-      ...summary.losses,
       summary.workload?.text,
       summary.repair,
     ]);

@@ -14,13 +14,18 @@ interface Props {
   readonly onShow: (id: number) => void;
 }
 
+function firstLoss(failure: FailureAccount) {
+  const { losses, data, clients } = failure.account.summary;
+  return losses[0] ?? (hasLostData(failure) ? data : clients);
+}
+
 /** Lost data comes before lost sessions. */
 export function UndismissedLosses({ failures, onShow }: Props) {
   const t = useTranslate();
   const localize = useLocalize();
 
   const losses = failures
-    .filter(({ account }) => account?.hasUndismissedLoss)
+    .filter(({ account }) => account.hasUndismissedLoss)
     .sort((a, b) => Number(hasLostData(b)) - Number(hasLostData(a)));
   if (losses.length === 0) return null;
   return (
@@ -35,12 +40,7 @@ export function UndismissedLosses({ failures, onShow }: Props) {
             className="line-clamp-1 min-h-6 text-left hover:underline"
             onClick={() => onShow(failure.id)}
           >
-            {clockTime(failure.atMs)}{' '}
-            {localize(
-              failure.account?.summary?.losses[0] ??
-                failure.account?.answers[hasLostData(failure) ? 'data' : 'clients'] ??
-                '',
-            )}
+            {clockTime(failure.atMs)} {localize(firstLoss(failure))}
           </button>
           <DismissButton failure={failure} />
         </li>

@@ -39,7 +39,7 @@ export function OutcomePanel(props: {
   const hasOutage = useSelect(selectHasOutageToDiagnose);
   const [detailed, setDetailed] = useState<number | null>(null);
   const isDetailed = detailed === shown?.id;
-  const summary = shown?.account?.summary;
+  const opening = shown?.account.summary.opening;
   const emptyTitle = experiment
     ? experiments[experiment.name].title
     : step
@@ -55,7 +55,7 @@ export function OutcomePanel(props: {
               {t('account.details')}
             </Button>
             <StepThroughButton run={null} failures={failures} first={shown.id} />
-            {shown.account?.hasUndismissedLoss && <DismissButton failure={shown} />}
+            {shown.account.hasUndismissedLoss && <DismissButton failure={shown} />}
             {hasOutage && <IncidentOffer isCompact />}
           </>
         )}
@@ -67,28 +67,24 @@ export function OutcomePanel(props: {
   );
   return (
     <AccountFrame
-      headline={
-        shown === undefined
-          ? t(emptyTitle)
-          : localize((summary?.opening ?? summary)?.headline ?? shown.sentences[0] ?? '')
-      }
-      severity={summary?.opening?.severity}
+      headline={opening === undefined ? t(emptyTitle) : localize(opening.headline)}
+      severity={opening?.severity}
       aside={shown !== undefined && <Neighbours failures={failures} shown={shown} onShow={onShow} />}
       isEmpty={shown === undefined}
       footer={!props.isReadOnly && footer}
     >
-      {shown !== undefined && summary !== undefined && (
+      {shown !== undefined && (
         <AccountSummary
-          summary={summary}
+          summary={shown.account.summary}
           lanes={props.fitted.lanes}
           period={periodOf(shown, failures)}
-          endedAtMs={shown.account?.endedAtMs ?? null}
+          endedAtMs={shown.account.endedAtMs}
         >
           {lesson}
         </AccountSummary>
       )}
       <UndismissedLosses failures={failures.filter((other) => other !== shown).reverse()} onShow={onShow} />
-      {summary === undefined && lesson}
+      {shown === undefined && lesson}
       {shown !== undefined && isDetailed && <AccountDetails failure={shown} />}
       {shown === undefined && experiment === null && step === null && <Introduction />}
     </AccountFrame>
@@ -105,7 +101,9 @@ function Lesson({
 }) {
   const t = useTranslate();
   const localize = useLocalize();
-  const isRepaired = failure?.marks?.some(({ kind }) => kind === 'repair') || failure?.isOver;
+  const isRepaired =
+    failure !== undefined &&
+    (failure.account.endedAtMs !== null || failure.account.events.some(({ kind }) => kind === 'repair'));
   if (failure?.answer === undefined) return isRepaired ? null : <WatchFor experiment={experiment} />;
   return (
     <p className={noteStyle}>

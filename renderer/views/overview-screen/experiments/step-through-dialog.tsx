@@ -46,7 +46,7 @@ export function StepThroughDialog(props: {
           >
             {failures.map((failure) => (
               <option key={failure.id} value={failure.id}>
-                {clock(failure.atMs)} {localize(failure.sentences[0] ?? '')}
+                {clock(failure.atMs)} {localize(failure.account.summary.headline)}
               </option>
             ))}
           </Select>
@@ -72,15 +72,16 @@ function LoadedSteps(input: { readonly run: string | null; readonly id: number }
   );
 }
 
-function Steps({ failure: { sentences, diagram } }: { readonly failure: RecordedFailure }) {
+function Steps({ failure: { account, diagram } }: { readonly failure: RecordedFailure }) {
   const t = useTranslate();
   const text = useLabText();
+  const { headline, service, clients } = account.summary;
   const { members, rows, omitted } = diagram;
   const [selected, select] = useState(0);
   const row = rows[selected];
   return (
     <>
-      <p className="shrink-0">{text(...sentences)}</p>
+      <p className="shrink-0">{text(headline, service, clients)}</p>
       <div className="flex shrink-0 items-center gap-2">
         <Button
           icon={<StepBack size="0.875rem" aria-hidden />}

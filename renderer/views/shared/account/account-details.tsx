@@ -12,21 +12,22 @@ export function AccountDetails({ failure }: { readonly failure: FailureAccount }
   const t = useTranslate();
   const localize = useLocalize();
   const { time } = useFormats();
-  const { account, state, recovery = [] } = failure;
+  const { account, state } = failure;
+  const recovery = account.events.flatMap(({ kind, text }) => (kind === 'data' ? text : []));
   const frame = useRef<HTMLElement>(null);
   useEffect(() => {
     frame.current?.scrollIntoView({ block: 'nearest' });
   }, []);
   const changeRows = (isDiscarded: boolean) =>
-    (account?.data ?? [])
+    account.data
       .filter(({ kind }) => (kind === 'discarded') === isDiscarded)
       .map((change) => <Change key={String(change.text)} change={change} />);
   // A loss has a section of its own.
-  const data = changeRows(false).length === 0 ? account?.answers.data : undefined;
+  const data = changeRows(false).length === 0 ? account.summary.data : undefined;
   const texts = new Set(
     [state, data, ...recovery].flatMap((text) => (text === undefined ? [] : localize(text))),
   );
-  for (const { text } of account?.data ?? []) texts.delete(localize(text));
+  for (const { text } of account.data) texts.delete(localize(text));
   return (
     <section
       ref={frame}
@@ -52,7 +53,7 @@ export function AccountDetails({ failure }: { readonly failure: FailureAccount }
 function Outstanding({ failure }: { readonly failure: FailureAccount }) {
   const t = useTranslate();
   const localize = useLocalize();
-  const items = failure.account?.outstanding ?? [];
+  const items = failure.account.outstanding;
   return (
     <AccountSection title={t('account.outstanding')}>
       {items.map(({ text, advice }, index) => (

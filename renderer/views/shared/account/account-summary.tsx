@@ -1,6 +1,6 @@
 /** What the account of a local failure shows first: its figures, its story, its losses and the workload's verdict. */
 
-import { CircleCheck, CircleHelp, type LucideIcon, OctagonX, RotateCw, TriangleAlert } from 'lucide-react';
+import { CircleCheck, CircleHelp, type LucideIcon, OctagonX, RotateCw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { FailureSummary } from '#api/history/accounts.ts';
 import type { Lanes, TimeRange } from '#api/history/timeline.ts';
@@ -32,7 +32,7 @@ export function AccountSummary(props: {
   const t = useTranslate();
   const { count } = useFormats();
   const { summary, lanes, period, endedAtMs } = props;
-  const { opening, writesStopped, writesLost, sessionsLost, losses, workload, repair, comparison } = summary;
+  const { opening, writesStopped, writesLost, sessionsLost, workload, repair, comparison } = summary;
   const isLossKnown = writesLost.count !== null && (writesLost.count > 0 || !writesLost.isLowerBound);
   const others: readonly Figure[] = [
     {
@@ -42,33 +42,26 @@ export function AccountSummary(props: {
     },
     { label: t('account.sessionsLost'), value: count(sessionsLost), tone: sessionsLost === 0 ? 'ok' : 'bad' },
   ];
-  // The opening names every loss. An older recording has none.
-  const notes = (summary.notes ?? losses.map((text) => ({ text, isLoss: true }))).filter(
-    ({ isLoss }) => !isLoss || opening === undefined,
-  );
+  // The opening names every loss.
+  const notes = summary.notes.filter(({ isLoss }) => !isLoss);
   const hasRepairMark = lanes?.marks.some(
     ({ kind, atMs }) => kind === 'repair' && atMs >= period.fromMs && atMs < period.toMs,
   );
   return (
     <>
-      {opening && <Opening opening={opening} atMs={period.fromMs} />}
+      <Opening opening={opening} atMs={period.fromMs} />
       <Figures
         stops={lanes === undefined ? [] : stopsDuring(lanes, { ...period, toMs: endedAtMs ?? period.toMs })}
         hasGap={lanes === undefined || writesStopped.isLowerBound}
-        stoppedAtMs={opening?.stoppedAtMs ?? null}
+        stoppedAtMs={opening.stoppedAtMs}
         others={others}
       />
-      {opening && <OtherLosses opening={opening} />}
+      <OtherLosses opening={opening} />
       {props.children}
       {lanes !== undefined && <Story lanes={lanes} period={period} />}
       <ul className="text-xs leading-4 empty:hidden">
-        {notes.map(({ text, isLoss }) => (
-          <Line
-            key={String(text)}
-            icon={isLoss ? TriangleAlert : RotateCw}
-            color={isLoss ? 'text-bad' : 'text-warn'}
-            text={text}
-          />
+        {notes.map(({ text }) => (
+          <Line key={String(text)} icon={RotateCw} color="text-warn" text={text} />
         ))}
         {workload !== null && <Line {...verdictStyles[workload.verdict]} text={workload.text} />}
         {repair !== null && !hasRepairMark && <Line {...verdictStyles.ok} text={repair} />}

@@ -16,9 +16,8 @@ export function useFailures(): readonly FailureAccount[] {
   const isEnabled = useSelect(selectIsPractice);
   const isOpen = useSelect(
     ({ queries }) =>
-      selectQuery(queries, 'account.list', input).last?.value.some(
-        ({ isOver, account }) => account?.isChanging ?? !isOver,
-      ) === true,
+      selectQuery(queries, 'account.list', input).last?.value.some(({ account }) => account.isChanging) ===
+      true,
   );
   const { query, refetch } = useQuery('account.list', input, {
     everyMs: isOpen ? pollMs : null,
@@ -38,4 +37,4 @@ export const selectFailures = ({ queries }: AppState) =>
   selectQuery(queries, 'account.list', input).last?.value ?? none;
 
 export const hasLostData = ({ account }: FailureAccount) =>
-  account?.data.some(({ kind }) => kind !== 'discarded') === true;
+  account.data.some(({ kind }) => kind !== 'discarded');

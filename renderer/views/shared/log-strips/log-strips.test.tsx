@@ -1,5 +1,6 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { sampleFailure } from '#api/testing/sample-failure.ts';
 import { ScriptedConsole } from '../../testing/scripted-console.tsx';
 
 let scripted: ScriptedConsole;
@@ -53,11 +54,10 @@ it('says where a log diverges, and opens the entry that was clicked', async () =
 
 it('says how many entries a member has discarded', async () => {
   const place = { member: 1, index: 101, restore: null, writes: [] };
-  const data = [{ ...place, kind: 'discarded', count: 5, isLowerBound: false, text: 'A long sentence.' }];
-  const answers = { service: '', data: '', clients: '' };
-  const state = { endedAtMs: 1, hasUndismissedLoss: false, isChanging: false };
-  const account = { ...state, answers, data, events: [], clients: [], clientCount: 0 };
-  scripted.server.responses.set('account.list', [{ id: 1, atMs: 0, isOver: true, sentences: [], account }]);
+  const data = [
+    { ...place, kind: 'discarded', count: 5, isLowerBound: false, text: 'A long sentence.' },
+  ] as const;
+  scripted.server.responses.set('account.list', [sampleFailure({ id: 1, atMs: 0 }, {}, { data })]);
   await open();
   expect(screen.getByText('5 entries discarded').getAttribute('data-index')).toBe('101');
 });

@@ -42,7 +42,7 @@ export function LogStrips({ ensemble }: { readonly ensemble: EnsembleView }) {
   const isPast = useIsReplay();
   const discarded = useSelect(selectFailures)
     .at(-1)
-    ?.account?.data.filter(({ kind }) => kind === 'discarded');
+    ?.account.data.filter(({ kind }) => kind === 'discarded');
   const logs = members.map(logOf);
   const leaderLog = logs[members.findIndex(({ id }) => id === leader)];
   const digits = String(Math.max(0, ...logs.map(({ runs }) => runs.at(-1)?.term ?? 0))).length;

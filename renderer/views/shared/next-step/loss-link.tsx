@@ -5,9 +5,9 @@ import { hasLostData, useFailures } from '../commands/use-failures.ts';
 
 export function LossLink() {
   const t = useTranslate();
-  const losses = useFailures().filter(({ account }) => account?.hasUndismissedLoss);
+  const losses = useFailures().filter(({ account }) => account.hasUndismissedLoss);
   if (losses.length === 0) return null;
-  const hasOutstanding = losses.some(({ account }) => account?.outstanding?.length);
+  const hasOutstanding = losses.some(({ account }) => account.outstanding.length > 0);
   const clientLabel = hasOutstanding ? 'account.clientNotRecovered' : 'account.sessionLost';
   return (
     <a

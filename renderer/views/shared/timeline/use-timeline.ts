@@ -17,10 +17,10 @@ export type FailureTimeline = ReturnType<typeof useTimeline>;
 /** Without a failure, they show the recent past, or in a drill and on a connection the failure that was observed. */
 export function useTimeline(failure: FailureAccount | undefined) {
   const isPractice = useSelect(selectIsPractice);
-  const endedAtMs = failure?.account?.endedAtMs ?? 0;
+  const endedAtMs = failure?.account.endedAtMs ?? 0;
   const period = useSelect(({ workload, ensemble, nowMs }) => {
     const isHealthy = ensemble.view?.health.level === 'healthy';
-    if (isPractice ? failure?.account?.isChanging : ensemble.view !== null && !isHealthy) return 'failure';
+    if (isPractice ? failure?.account.isChanging : ensemble.view !== null && !isHealthy) return 'failure';
     // The return of a client causes no event.
     return workload.view?.state === 'running' || !isHealthy || nowMs - endedAtMs < returnMsMax
       ? 'busy'

@@ -158,7 +158,7 @@ function useFailureColumns(changes: readonly PastChange[]): readonly Column<Past
     label: t('history.afterFailure'),
     track: 'minmax(7rem,2fr)',
     cell: (change) => {
-      const cause = localize(failureBefore(change)?.sentences[0] ?? '');
+      const cause = localize(failureBefore(change)?.account.summary.headline ?? '');
       return (
         <span title={cause} className="text-warn">
           {cause}

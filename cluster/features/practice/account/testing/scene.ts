@@ -261,6 +261,8 @@ export class Scene {
   }
 
   get texts(): readonly (readonly string[])[] {
-    return this.service.list().map(({ sentences }) => sentences.map(String));
+    return this.service
+      .list()
+      .map(({ account: { summary } }) => [summary.headline, summary.service, summary.clients].map(String));
   }
 }
