@@ -64,9 +64,9 @@ function pureLayer(folder, imports, packages = []) {
   return { folder: `cluster/${folder}`, runtime: 'pure', imports: paths, packages };
 }
 
-/** A folder of `cluster/` that runs on Node and may also import `api` and the durable file functions. @type {typeof pureLayer} */
+/** A folder of `cluster/` that runs on Node and may also import `api`, `migrations` and the durable file functions. @type {typeof pureLayer} */
 const nodeLayer = (folder, imports, packages) => ({
-  ...pureLayer(folder, ['api', durableFile, ...imports], packages),
+  ...pureLayer(folder, ['api', 'migrations', durableFile, ...imports], packages),
   runtime: 'node',
 });
 
@@ -74,6 +74,8 @@ const nodeLayer = (folder, imports, packages) => ({
 export const layers = [
   { folder: 'cluster/i18n', runtime: 'pure', imports: [], packages: [] },
   pureLayer('base', []),
+  // Only this folder knows the names and shapes of earlier versions.
+  pureLayer('migrations', []),
   pureLayer('api', [], ['zod']),
 
   // The replicated server.
@@ -218,7 +220,11 @@ export const layers = [
   nodeLayer('app/worker', ['control/jobs', 'features', ...workers]),
 
   // A drill starts a whole instance, so drills are above `app`.
-  pureLayer('drills', ['api', 'engine/ports', faultInjection, 'features/shared/checkers'], ['yaml', 'zod']),
+  pureLayer(
+    'drills',
+    ['api', 'migrations', 'engine/ports', faultInjection, 'features/shared/checkers'],
+    ['yaml', 'zod'],
+  ),
   nodeLayer(
     'drills/service',
     [
@@ -268,6 +274,7 @@ export const layers = [
       // The app takes the options of `muster up` and provides the `muster` command.
       'cluster/cli',
       'cluster/app',
+      'cluster/migrations',
       'cluster/control/console-server',
       'cluster/control/supervisor',
       'cluster/control/drivers/zookeeper/installation.ts',
@@ -332,6 +339,7 @@ export const layers = [
     runtime: 'renderer',
     imports: [
       ...consoleTypes,
+      'cluster/migrations/browser-storage.ts',
       'renderer/format',
       'renderer/i18n',
       'renderer/store',

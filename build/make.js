@@ -35,6 +35,7 @@ export const targets = ['renderer', 'node', 'electron'];
 const clusterInPage = [
   'i18n',
   'base',
+  'migrations',
   'api',
   'engine',
   'drills/course',

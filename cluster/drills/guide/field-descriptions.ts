@@ -121,7 +121,7 @@ const commands = {
   probability: 'Probability that each target is affected, 0 to 1.',
   'component.repair.component': 'The component to repair.',
   'component.repair.member': 'The member id; null: all members.',
-  'cuts.termEnds': 'The last retained zxid of each recent term.',
+  'permittedLosses.termEnds': 'The last retained zxid of each recent term.',
   names: 'Names of entries in the archive.',
   permittedLosses: 'Ranges of writes whose loss is permitted.',
   zxid: 'The last retained transaction.',

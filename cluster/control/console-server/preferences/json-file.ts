@@ -26,7 +26,12 @@ export class JsonFile<Content extends object> {
   read(): Content {
     const header = readJson(this.#path, newerFormat);
     if (header.ok && header.value !== null)
-      throw new LocalizedError(serverMessages.newerFileFormat({ file: this.#path }));
+      throw new LocalizedError(
+        serverMessages.unreadableFile({
+          file: this.#path,
+          problem: serverMessages.newerFormat(header.value),
+        }),
+      );
     const read = readJson(this.#path, this.#schema);
     if (read.ok) return read.value ?? this.#schema.parse({});
     if (read.error.kind === 'io') throw new LocalizedError(read.error.what);

@@ -1,0 +1,69 @@
+/** The formats of a drill file. Format 1 has no number, and accepts each name in two spellings. */
+import type { StoredKind } from './migrate.ts';
+import * as old from './old-names.ts';
+import { type Names, renamed, renamer } from './rename.ts';
+
+const probes: Names = {
+  reasons: 'findings',
+  working: 'healthyVoters',
+  tolerance: 'failureTolerance',
+  change: 'membershipChange',
+  settingsInForce: 'settingsApplied',
+  works: 'memberHealthy',
+  standing: 'membership',
+  applies: 'applying',
+};
+
+/** The fields of a command's saved result, as in `$preview.survey.recommended`. */
+const resultFields: Names = {
+  ...old.faultFields,
+  survey: 'scan',
+  standing: 'membership',
+  seatsGivenUp: 'removedIncarnations',
+  words: 'lastOutput',
+};
+
+/** Only a name that a step has saved is a variable, so the text `$price.words` of a znode stays. */
+function inSavedResults(file: unknown): (text: string) => string {
+  const saved = new Set([...JSON.stringify(file ?? null).matchAll(/"as":"(\w+)"/g)].map(([, name]) => name));
+  return (text) =>
+    text.replace(/\$([a-z][A-Za-z0-9]*)((?:\.[A-Za-z0-9]+)+)/g, (variable, name: string, path: string) =>
+      saved.has(name) ? `$${name}${path.replace(/\w+/g, (field) => renamed(resultFields, field))}` : variable,
+    );
+}
+
+const withPresentNames = (file: unknown) =>
+  renamer({
+    fields: [
+      ...old.commandFields,
+      [['root', 'variants'], { grounding: 'sources', cast: 'roles' }],
+      [['safeguards'], { lostTails: 'truncatedLogs', givenUpSeats: 'removedMembers' }],
+      [['diagnosis'], { alsoRight: 'alsoAccepted' }],
+      [['expectedLoss'], { price: 'penalty' }],
+      [['operators'], { spareChanges: 'extraActions' }],
+      [['wrong'], { finds: 'expectedFindings' }],
+      [['method', 'decoys'], { lasts: 'duration', chance: 'probability' }],
+      [['preparation', 'reference', 'steps'], { atMost: 'timeout' }],
+    ],
+    values: [
+      ...old.commandValues,
+      [['probe'], probes],
+      [['root.mode'], old.drillModes],
+      [['root.refusedRepairs'], old.components],
+      [['workload.serverList'], old.serverLists],
+      [['faults.kind'], old.faultKinds],
+      [['events.kind'], old.events],
+      [['diagnosis.alsoAccepted'], old.causes],
+      [['unsafe.action', 'wrong.expectedFindings'], old.unsafeActions],
+      [['autopilot.policies'], old.policies],
+      [['autopilot.outcome'], { solves: 'resolves', asks: 'escalates' }],
+      [['autopilot.tolerance'], { quiet: 'idle', asks: 'escalated' }],
+      [['findings.tolerance'], old.findings],
+      [['membership.tolerance', 'process.tolerance'], { making: 'creating', gone: 'absent' }],
+      [['subtree.tolerance'], { gone: 'deleted' }],
+      [['serverList.tolerance'], { present: 'current' }],
+    ],
+    text: inSavedResults(file),
+  })(file);
+
+export const drillFileKind: StoredKind = { migrations: [withPresentNames] };
