@@ -28,6 +28,7 @@ export const repairMessages = defineMessages('repair', {
   beganRebuild: 'began a rebuild',
   undoneLabel: 'undid the fault',
 
+  unspecified: 'A repair was made.',
   done: '{actor} {action}.',
   doneOnTime: 'The fault reached its set duration, and Muster {action}.',
   noneObserved: 'The ensemble was healthy after {duration}. No repair was observed.',

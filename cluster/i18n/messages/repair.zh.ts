@@ -29,6 +29,7 @@ export const repair: Translation<typeof repairMessages> = {
   beganRebuild: '发起了重建',
   undoneLabel: '撤销了故障',
 
+  unspecified: '进行了一次修复。',
   done: '{actor}{action}。',
   doneOnTime: '故障达到设定时长，Muster {action}。',
   noneObserved: '{duration}后集群恢复健康，未观察到修复操作。',
