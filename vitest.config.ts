@@ -3,11 +3,11 @@
 import { join, posix } from 'node:path';
 import { defineConfig, type Plugin } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { compiledModulesPlugin } from './build/compile-modules.js';
 import { findElectron, hostContext } from './build/electron-binary.js';
+import { cacheKeys } from './build/module-cache.ts';
 import { mutationPool } from './build/mutation-pool.ts';
-import { mutationPlugin } from './build/seeded-bugs/mutation.js';
-import { filesWithSlowPart, omittedFiles, smokeFiles } from './build/test-selection.js';
+import { type Edit, mutationPlugin } from './build/seeded-bugs/mutation.js';
+import { omittedFiles, partFilter, smokeFiles } from './build/test-selection.js';
 
 // Tests expect messages as a global installation prints them.
 process.env['MUSTER_COMMAND'] = 'muster';
@@ -19,7 +19,9 @@ const firstSeedMax = 900_000_000;
 process.env['TEST_SEED'] ??= String(isSearching ? Math.floor(Math.random() * firstSeedMax) : 1);
 
 /** `npm run seeded-bugs` sets this variable. */
-const seededEdits = process.env['SEEDED_EDITS'];
+const seededEdits: readonly Edit[] = JSON.parse(process.env['SEEDED_EDITS'] ?? '[]');
+/** `build/test.js` sets this variable. */
+const part = process.env['TEST_PART'] ?? 'all';
 /** Relative imports include their file extension, so they can skip Vite's slower resolvers. */
 const exactImports: Plugin = {
   name: 'exact-imports',
@@ -28,14 +30,14 @@ const exactImports: Plugin = {
     importer !== undefined && /^\.\.?\/.*\.tsx?$/.test(source) ? posix.join(importer, '..', source) : null,
 };
 const plugins = [
-  seededEdits === undefined ? compiledModulesPlugin() : mutationPlugin(JSON.parse(seededEdits)),
+  ...(seededEdits.length === 0 ? [] : [mutationPlugin(seededEdits)]),
+  cacheKeys(seededEdits.map(({ file }) => file)),
   exactImports,
 ];
+const dividedPlugins = [...plugins, partFilter(part)];
 
 /** The measurement comes first, so that it includes the other hooks. */
 const setup = ['build/measure-file.ts', 'build/seed-tests.ts'];
-const quickSetup = [...setup, 'build/skip-quick-tests.ts'];
-process.env['TEST_TAGGED_FILES'] = filesWithSlowPart('tagged', process.env).join(' ');
 const globalSetup = ['build/build-once.ts'];
 // .cache contains source copies for the seeded bugs, including their tests.
 const ignored = ['**/node_modules/**', 'build/canary/**', '**/.cache/**', '.stryker-tmp/**'];
@@ -46,9 +48,11 @@ const excludedElectronTests =
 const expectOptions = { poll: { timeout: 30_000 } };
 const nonUnitTests = ['**/*.{process,interop,browser,bench,deployment}.test.ts', 'renderer/**/*.test.tsx'];
 
-const omitted = omittedFiles(process.env);
+const omitted = omittedFiles(part);
 const tags = [
   { name: 'slow', description: '`npm test` leaves it to the slow run.' },
+  { name: 'slow-file', description: '`npm test` leaves the whole file to the slow run.' },
+  { name: 'sampled', description: '`npm test` takes a sample of its seeds, and the slow run takes all.' },
   { name: 'alone', description: 'Needs the whole machine. It runs last, with no other file beside it.' },
   {
     name: 'exhaustive',
@@ -61,7 +65,7 @@ const tags = [
   { name: 'linux', description: 'Needs Linux. `npm test` omits it on other systems.' },
 ];
 /** The number of test files that each group runs at once. The slow unit tests often wait for a shell or a timer. */
-const workers = { inProcess: process.env['TEST_SLOW'] === 'true' ? '150%' : '100%', process: 3, browser: 2 };
+const workers = { inProcess: ['slow', 'changes'].includes(part) ? '150%' : '100%', process: 3, browser: 2 };
 /** Node reads these certificates at every start, which can triple its start time. Only npm needs them. */
 const env = { NODE_EXTRA_CA_CERTS: '', REGISTRY_CA_CERTS: process.env['NODE_EXTRA_CA_CERTS'] ?? '' };
 /** Tests are short, so V8 saves time by collecting garbage less often and, in Node 20, by optimizing later. */
@@ -78,7 +82,7 @@ const v8Options = [
 const inProcess = {
   tags,
   expect: expectOptions,
-  setupFiles: quickSetup,
+  setupFiles: setup,
   env,
   execArgv: ['--expose-gc', ...v8Options],
   isolate: false,
@@ -159,6 +163,10 @@ const forMutations = mutationTests && {
 const configuration = defineConfig({
   test: {
     tags,
+    experimental: {
+      fsModuleCache: true,
+      fsModuleCachePath: join(import.meta.dirname, '.cache/vitest', process.env['TEST_CACHE'] ?? 'main'),
+    },
     maxWorkers: workers.inProcess,
     sequence: { sequencer: LongFilesFirst },
     coverage: {
@@ -169,7 +177,7 @@ const configuration = defineConfig({
     },
     projects: [
       {
-        plugins,
+        plugins: dividedPlugins,
         test: {
           ...inProcess,
           name: 'unit',
@@ -178,24 +186,23 @@ const configuration = defineConfig({
         },
       },
       {
-        plugins,
+        plugins: dividedPlugins,
         test: {
           ...inProcess,
           name: 'dom',
           // Each worker loads the whole console, which costs more than the few DOM files of `npm test`.
           ...(process.env['TEST_SAMPLE'] === 'true' && { maxWorkers: 1, sequence: { groupOrder: 1 } }),
           environment: 'happy-dom',
-          setupFiles: [...quickSetup, 'renderer/views/testing/dom-setup.ts'],
+          setupFiles: [...setup, 'renderer/views/testing/dom-setup.ts'],
           include: ['renderer/**/*.test.tsx'],
           exclude: [...ignored, ...omitted],
         },
       },
       {
-        plugins,
+        plugins: dividedPlugins,
         test: {
           ...withProcesses,
           name: 'smoke',
-          setupFiles: quickSetup,
           maxWorkers: workers.process,
           include: smokeFiles,
           exclude: omitted,

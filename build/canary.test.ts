@@ -1,4 +1,5 @@
 // Runs the static checks on files that each break one rule, to detect a check that silently does nothing.
+// @module-tag slow-file
 import { execFile } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

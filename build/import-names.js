@@ -29,11 +29,6 @@ export function importName(importer, file) {
   // Vite bundles its configuration in the root with the relative imports only, and Node 20 cannot load TypeScript.
   if (!isSameLayer && found !== undefined && importer.includes('/'))
     return found.prefix + file.slice(found.folder.length);
-  return relativeName(importer, file);
-}
-
-/** @param {string} importer @param {string} file */
-export function relativeName(importer, file) {
   const relative = posix.relative(posix.dirname(importer), file);
   return relative.startsWith('../') ? relative : `./${relative}`;
 }

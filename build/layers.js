@@ -398,8 +398,8 @@ export const layers = [
     filesOnly: true,
     runtime: 'tools',
     imports: [
-      'build/compile-modules.js',
       'build/electron-binary.js',
+      'build/module-cache.ts',
       'build/mutation-pool.ts',
       'build/seeded-bugs/mutation.js',
       'build/test-selection.js',

@@ -16,13 +16,12 @@
  * @property {string} status
  * @property {string} fullName
  * @property {readonly string[]} [tags]
- * @property {{ readonly isQuick?: boolean }} [meta]
  * @property {readonly string[] | null} [failureMessages]
  *
  * @typedef {object} TestSummary
  * @property {number} passed
  * @property {number} failed tests, and files that did not load
- * @property {Readonly<Record<string, number>>} omitted the number of tests that the run did not select, by tag
+ * @property {Readonly<Record<string, number>>} omitted the number of tests that the run did not select, by reason
  * @property {readonly { readonly file: string, readonly tests: readonly string[] }[]} skipped
  */
 
@@ -51,28 +50,27 @@ export function mergeReports(first, second) {
   };
 }
 
-/** @param {Report} report @param {{ omittedTags: readonly string[] }} run @returns {TestSummary} */
-export function summarizeReport(report, { omittedTags }) {
-  const omittedTagOf = (/** @type {TestResult} */ { tags = [], meta }) =>
-    meta?.isQuick ? 'quick' : omittedTags.find((tag) => tags.includes(tag));
+/**
+ * @param {Report} report
+ * @param {(file: string, tags: readonly string[]) => string | undefined} omissionOf why the run did not select a test
+ * @returns {TestSummary}
+ */
+export function summarizeReport(report, omissionOf) {
   /** @type {Record<string, number>} */
   const omitted = {};
-  for (const test of report.testResults.flatMap(({ assertionResults }) => assertionResults)) {
-    const tag = omittedTagOf(test);
-    if (tag !== undefined && !hasRun(test)) omitted[tag] = (omitted[tag] ?? 0) + 1;
-  }
+  const skipped = report.testResults.flatMap(({ name: file, assertionResults }) => {
+    const tests = [];
+    for (const { tags = [], fullName } of assertionResults.filter((test) => !hasRun(test))) {
+      const omission = omissionOf(file, tags);
+      if (omission === undefined) tests.push(fullName.trim());
+      else omitted[omission] = (omitted[omission] ?? 0) + 1;
+    }
+    return tests.length === 0 ? [] : [{ file, tests }];
+  });
   const failedFiles = report.testResults.filter(
     ({ status, assertionResults }) =>
       status === 'failed' && !assertionResults.some((test) => test.status === 'failed'),
   );
-  const skipped = report.testResults
-    .map(({ name, assertionResults }) => ({
-      file: name,
-      tests: assertionResults
-        .filter((test) => !hasRun(test) && omittedTagOf(test) === undefined)
-        .map(({ fullName }) => fullName.trim()),
-    }))
-    .filter(({ tests }) => tests.length > 0);
   return {
     passed: report.numPassedTests,
     failed: report.numFailedTests + failedFiles.length,

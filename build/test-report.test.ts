@@ -7,7 +7,11 @@ const file = (name: string, status: string, ...tests: readonly string[]) => ({
   assertionResults: tests.map((test) => ({ status: test, fullName: `${name} ${test}` })),
 });
 
-const everything = { omittedTags: [] };
+const without =
+  (...omitted: readonly string[]) =>
+  (_file: string, tags: readonly string[]) =>
+    omitted.find((tag) => tags.includes(tag));
+const everything = without();
 
 describe('test report summary', () => {
   it('counts tests and lists the skipped ones', () => {
@@ -44,7 +48,7 @@ describe('test report summary', () => {
       numFailedTests: 0,
       testResults: [{ name: 'a', status: 'passed', assertionResults }],
     };
-    expect(summarizeReport(report, { omittedTags: ['posix', 'exhaustive'] })).toMatchObject({
+    expect(summarizeReport(report, without('posix', 'exhaustive'))).toMatchObject({
       omitted: { exhaustive: 1 },
       skipped: [],
     });
@@ -95,7 +99,7 @@ it('counts a test as omitted only if neither of two runs has run it', () => {
     ],
   });
   const merged = mergeReports(run('skipped', 'passed'), run('passed', 'skipped'));
-  expect(summarizeReport(merged, { omittedTags: ['slow', 'exhaustive'] })).toEqual({
+  expect(summarizeReport(merged, without('slow', 'exhaustive'))).toEqual({
     passed: 2,
     failed: 0,
     skipped: [],

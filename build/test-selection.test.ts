@@ -1,23 +1,34 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { changedModules, omittedFiles } from './test-selection.js';
+import { repositoryRoot } from './make.js';
+import { isDivided, isInPart, omittedFiles } from './test-selection.js';
+import { listTestFiles } from './test-stages.js';
 
-const outage = 'cluster/features/production/outage';
+const partsOf = (file: string, ...tags: string[]) =>
+  ['quick', 'changes', 'slow'].filter((part) => isInPart(part, file, tags));
 
-it('leaves a listed file out of the quick tests, but not out of the tests of changed files', () => {
-  expect(omittedFiles({ TEST_SAMPLE: 'true' })).toContain('build/tidy.test.ts');
-  expect(omittedFiles({ TEST_SAMPLE: 'true', TEST_SLOW: 'true' })).not.toContain('build/tidy.test.ts');
+it('gives each unit test to the quick or the slow run, and a sampled one to both', () => {
+  expect(partsOf('cluster/a.test.ts')).toEqual(['quick']);
+  expect(partsOf('cluster/a.test.ts', 'slow')).toEqual(['changes', 'slow']);
+  expect(partsOf('renderer/a.test.tsx', 'slow-file')).toEqual(['changes', 'slow']);
+  expect(partsOf('cluster/a.test.ts', 'sampled')).toEqual(['quick', 'slow']);
+  expect(partsOf('cluster/a.process.test.ts')).toContain('slow');
 });
 
-it('passes a changed module to Vitest, even if it was deleted, and no page of the manual', () => {
-  expect(changedModules(['build/test.js', 'docs/README.md', 'cluster/deleted/file.ts'])).toEqual([
-    'build/test.js',
-    'cluster/deleted/file.ts',
-  ]);
+it('loads only the files that have tests of the part', () => {
+  const files = ['build/tidy.test.ts', 'build/launcher.test.ts', 'verify/e2e/drill.process.test.ts'];
+  const omittedOf = (part: string) => omittedFiles(part).filter((file) => files.includes(file));
+  expect(['quick', 'slow', 'all'].map(omittedOf)).toEqual([[files[0]], [files[1]], []]);
 });
 
-it('takes a changed script or data file for the nearest modules', () => {
-  expect(changedModules([`${outage}/collection/credentials.sh`])).toContain(
-    `${outage}/collection/credentials.test.ts`,
-  );
-  expect(changedModules(['cluster/drills/catalogue/D01.yaml'])).toContain('cluster/drills/catalogue.test.ts');
+it('finds a module tag in each file whose full sample the slow run needs', () => {
+  const lacksTag = (source: string) =>
+    /^import .*(?:sample-size\.ts|'fast-check)';$/m.test(source) &&
+    !/^\/\/ @module-tag (?:sampled|slow-file)$/m.test(source);
+  const files = listTestFiles().filter(isDivided);
+  expect(
+    files.filter((file) => lacksTag(readFileSync(join(repositoryRoot, file), 'utf8'))),
+    'These files need the module tag `sampled`',
+  ).toEqual([]);
 });

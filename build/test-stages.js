@@ -7,7 +7,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 const repositoryRoot = dirname(dirname(fileURLToPath(import.meta.url)));
 
 /** The files of each kind of test. CONTRIBUTING.md describes the kinds. */
-const kinds = {
+export const kinds = {
   unit: /^(?:(?:build|cluster|electron|renderer|verify)\/(?:.*\/)?[^/.]+(?:\.property)?\.test\.ts|renderer\/(?:.*\/)?[^/.]+\.test\.tsx)$/,
   process: /\.process\.test\.ts$/,
   interop: /\.interop\.test\.ts$/,

@@ -5,12 +5,12 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { parseCLI } from 'vitest/node';
-import { compileModules } from './compile-modules.js';
+import { changedFiles, changedModules } from './changed-modules.js';
 import { findElectron, hostContext } from './electron-binary.js';
 import { repositoryRoot } from './make.js';
 import { bin, runNode } from './run-node.js';
 import { formatFailures, formatSummary, mergeReports, summarizeReport } from './test-report.js';
-import { changedFiles, changedModules, omittedFiles, smokeFiles } from './test-selection.js';
+import { isInPart, omittedFiles } from './test-selection.js';
 import { selectStage, stageNames } from './test-stages.js';
 import { formatFileTimes } from './test-times.js';
 
@@ -56,6 +56,9 @@ async function runVitest(args, env, name) {
   return isExplained ? report : { ...report, numFailedTests: 1 };
 }
 
+/** @param {string} file */
+const fromRoot = (file) => relative(repositoryRoot, file).replaceAll('\\', '/');
+
 /** @param {readonly string[]} omittedTags */
 const tagFilters = (omittedTags) => omittedTags.map((tag) => `--tagsFilter=!${tag}`);
 
@@ -99,7 +102,7 @@ async function runTests({ name = 'test', options, filters, omittedTags, env }) {
 /** @param {import('./test-report.js').TestSummary['skipped']} skipped */
 function printSkipped(skipped) {
   for (const { file, tests } of skipped) {
-    console.log(`SKIPPED ${relative(repositoryRoot, file)}`);
+    console.log(`SKIPPED ${fromRoot(file)}`);
     for (const test of tests) console.log(`          ${test}`);
   }
 }
@@ -109,14 +112,14 @@ const quickOptions = (projects) => ['--reporter=minimal', ...projects.map((name)
 
 /** With further options, one process runs all projects, so that an output file is written once. @param {readonly string[]} filters @param {readonly string[]} omittedTags */
 async function runQuickTests(filters, omittedTags) {
-  const env = { TEST_SAMPLE: 'true', TEST_SLOW: 'false' };
   const groups = filters.length === 0 ? quickProjects : [quickProjects.flat()];
-  // Otherwise each group would compile them.
-  await compileModules();
   const reports = await Promise.all(
-    groups.map((projects) =>
-      runTests({ name: projects.join('-'), options: quickOptions(projects), filters, omittedTags, env }),
-    ),
+    groups.map((projects, index) => {
+      const name = projects.join('-');
+      // Vitest empties its cache after an installation, which must not happen while another group uses it.
+      const env = { TEST_SAMPLE: 'true', TEST_PART: 'quick', ...(index > 0 && { TEST_CACHE: name }) };
+      return runTests({ name, options: quickOptions(projects), filters, omittedTags, env });
+    }),
   );
   return reports.reduce(mergeReports);
 }
@@ -128,7 +131,7 @@ async function runTestsOfChanges(options) {
   console.log('Running the further unit tests that import a changed file. `--ci` leaves them out.');
   const selection = [...quickOptions(['unit', 'dom']), ...tagFilters([...unsupportedTags, 'exhaustive'])];
   const args = ['related', ...modules, '--run', '--passWithNoTests', ...selection, ...options];
-  return runVitest(args, { TEST_SAMPLE: 'true', TEST_SLOW: 'true' }, 'changes');
+  return runVitest(args, { TEST_SAMPLE: 'true', TEST_PART: 'changes' }, 'changes');
 }
 
 /** Runs the slow tests of a stage. A file that no project of Vitest selects fails. @param {string} name @param {Parameters<typeof runTests>[0]} run */
@@ -138,13 +141,11 @@ async function runStage(name, run) {
     console.error(`There is no stage "${name}". Use --stage=NAME with one of ${stageNames.join(', ')}.`);
     process.exit(2);
   }
-  const { projects } = stage;
-  // `npm test` runs the whole of these files.
-  const quickFiles = omittedFiles(run.env).filter((file) => smokeFiles.includes(file));
+  const quickFiles = omittedFiles(run.env['TEST_PART'] ?? 'all');
   const files = stage.files.filter((file) => !quickFiles.includes(file));
-  const options = [...run.options, ...projects.map((project) => `--project=${project}`)];
+  const options = [...run.options, ...stage.projects.map((project) => `--project=${project}`)];
   const report = await runTests({ ...run, options, filters: [...run.filters, ...files] });
-  const loaded = report.testResults.map((file) => relative(repositoryRoot, file.name).replaceAll('\\', '/'));
+  const loaded = report.testResults.map((file) => fromRoot(file.name));
   const missing = run.filters.length === 0 ? files.filter((file) => !loaded.includes(file)) : [];
   for (const file of missing) console.log(`FAILED  ${file} was not run`);
   return { ...report, numFailedTests: report.numFailedTests + missing.length };
@@ -182,13 +183,19 @@ async function main() {
       : `Running ${kind} of ${stage === undefined ? matching : `the stage ${stage}`}.`,
   );
   const printTimes = strict || isSlow ? measureFiles() : null;
-  const env = { TEST_SAMPLE: 'false', TEST_SLOW: String(isSlow) };
+  const part = isSlow ? 'slow' : 'all';
+  const env = { TEST_SAMPLE: 'false', TEST_PART: part };
   const run = { options: ['--reporter=default'], filters, omittedTags, env };
   const runSelected = () => (stage === undefined ? runTests(run) : runStage(stage, run));
   const first = isQuick ? await runQuickTests(filters, omittedTags) : await runSelected();
   const changed = isQuick && !strict ? await runTestsOfChanges(filters) : null;
   const report = changed === null ? first : mergeReports(first, changed);
-  const tests = summarizeReport(report, { omittedTags });
+  const tests = summarizeReport(
+    report,
+    (file, tags) =>
+      omittedTags.find((tag) => tags.includes(tag)) ??
+      (isInPart(part, fromRoot(file), tags) ? undefined : 'quick'),
+  );
   const skipped = tests.skipped.reduce((sum, file) => sum + file.tests.length, 0);
   printTimes?.();
   const { TEST_FAILURES_FILE: failuresFile } = process.env;

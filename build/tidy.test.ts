@@ -1,4 +1,5 @@
 // Enforces the code conventions in CONTRIBUTING.md.
+// @module-tag slow-file
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, it } from 'vitest';

@@ -25,7 +25,13 @@ export async function runTests({ edits, tests }) {
   const folder = mkdtempSync(join(tmpdir(), 'muster-seeded-bug-'));
   const reportFile = join(folder, 'report.json');
   const args = [vitest, 'run', ...options, '--reporter=json', `--outputFile=${reportFile}`, ...tests];
-  const env = { ...process.env, SEEDED_EDITS: JSON.stringify(edits), TEST_SEED: '1', TEST_SAMPLE: 'true' };
+  const env = {
+    ...process.env,
+    SEEDED_EDITS: JSON.stringify(edits),
+    TEST_SEED: '1',
+    TEST_SAMPLE: 'true',
+    TEST_PART: 'all',
+  };
   try {
     /** @type {Error | null} */
     const error = await new Promise((resolve) => {

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { crc32c, reseedCrc32c } from './checksum.ts';

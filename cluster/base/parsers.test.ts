@@ -1,4 +1,5 @@
 /** Property tests for the parsers of user input. */
+// @module-tag sampled
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { escapeControls } from './command-text.ts';

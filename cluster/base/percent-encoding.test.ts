@@ -1,3 +1,4 @@
+// @module-tag sampled
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { decodePercent, storedOffset } from './percent-encoding.ts';

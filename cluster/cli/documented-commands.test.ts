@@ -1,4 +1,5 @@
 /** Checks that every `muster` command quoted in runbooks, drills and messages is valid. */
+// @module-tag slow-file
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import type { Command, Option } from 'commander';
 import { expect, it } from 'vitest';
 import { defaultDataFolder, hostContext } from '#control/console-server/state-folder.ts';

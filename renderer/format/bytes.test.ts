@@ -1,3 +1,4 @@
+// @module-tag sampled
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeBytes, encodeBytes, fromHexText, hexRow, strictUtf8, toHexText } from './bytes.ts';

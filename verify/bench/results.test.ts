@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { formatCells, missedBudgetNotes } from './format.ts';
 import type { Metric } from './metrics.ts';

@@ -1,4 +1,5 @@
 /** The commands that can lose data, on a real ensemble: what each refuses, and what it keeps. */
+// @module-tag slow-file
 import {
   copyFileSync,
   existsSync,

@@ -1,4 +1,5 @@
 /** Fuzzes every decoder. For a longer run, use `npm run fuzz -- --inputs 1000000`. */
+// @module-tag sampled
 import { afterAll, describe, expect, it } from 'vitest';
 import { sampleSize } from '#build/sample-size.ts';
 import { clientDecoders } from './testing/fuzz/client-decoders.ts';

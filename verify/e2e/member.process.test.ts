@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { once } from 'node:events';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';

@@ -1,4 +1,5 @@
 /** Reading and writing znodes through the CLI. */
+// @module-tag slow-file
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { expect, it } from 'vitest';
 import { create, remove } from '#engine/store/testing/log.ts';
 import type { HistoryEvent, Value } from '#features/shared/checkers/history.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { createSeededRandom } from '#base/seeded-random.ts';
 import { decodeUtf8, encodeUtf8 } from '#base/utf8.ts';

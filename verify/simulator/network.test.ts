@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { incarnation, type MemberId, memberId } from '#base/ids.ts';
 import { createSeededRandom } from '#base/seeded-random.ts';

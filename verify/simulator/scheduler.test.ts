@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { SimClock } from './clock.ts';
 import { Scheduler } from './scheduler.ts';

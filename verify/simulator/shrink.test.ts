@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { type FaultKind, noFaults } from './fault-kinds.ts';
 import type { RunFailure, RunOutcome } from './outcome.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { embeddedEngineNames } from '#api/engine/engines.ts';
 import { faultKinds, noFaults } from './fault-kinds.ts';

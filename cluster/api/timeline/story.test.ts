@@ -1,3 +1,4 @@
+// @module-tag sampled
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ClientLane, ClientSpan, LaneMark, Lanes, MemberSpan, WriteSpan } from '../history/timeline.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';

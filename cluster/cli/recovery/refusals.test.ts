@@ -1,4 +1,5 @@
 /** Drives `recover` and `restart` from the CLI and the console. A script stands for `ssh`, and records each command. */
+// @module-tag slow-file
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, readdirSync, readFileSync } from 'node:fs';

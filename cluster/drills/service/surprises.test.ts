@@ -1,4 +1,5 @@
 /** Properties of the built-in catalogue as a whole: its surprises, and the scripts of its solutions. */
+// @module-tag slow-file
 
 import { join } from 'node:path';
 import { assert, describe, expect, it } from 'vitest';

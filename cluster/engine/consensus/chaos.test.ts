@@ -1,4 +1,5 @@
 /** Checks safety under random faults, and liveness after they are healed. */
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { memberIdentities } from '#base/membership.ts';
 import { paxosEngine } from '#engine/paxos/engine.ts';

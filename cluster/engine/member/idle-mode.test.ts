@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import type { EmbeddedEngineName } from '#api/engine/engines.ts';
 import { defaultSettings } from '#api/ensemble/settings.ts';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import fc from 'fast-check';
 import { assert, expect, it } from 'vitest';
 import { ByteWriter } from '#base/bytes.ts';

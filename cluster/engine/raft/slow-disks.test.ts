@@ -1,4 +1,5 @@
 /** Slow disks may delay an election but must not prevent it. */
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { Ensemble } from '#engine/consensus/testing/ensemble.ts';
 import { seededRandom } from '#engine/consensus/testing/random.ts';

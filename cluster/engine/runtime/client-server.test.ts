@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { connect, createServer, type Socket } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
 import { Scope } from '#base/scope.ts';

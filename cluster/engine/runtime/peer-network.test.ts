@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { clusterId, incarnation, memberId } from '#base/ids.ts';

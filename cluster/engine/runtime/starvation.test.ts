@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { expect, it } from 'vitest';
 import type { Clock } from '#engine/ports/clock.ts';
 import { createClock } from './clock.ts';

@@ -1,4 +1,5 @@
 /** An image captures the state at its start, regardless of entries applied while it is written. */
+// @module-tag slow-file
 
 import { describe, expect } from 'vitest';
 import type { SessionId } from '#base/ids.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { type SessionId, sessionId, term, zxid } from '#base/ids.ts';
 import { encodeUtf8 } from '#base/utf8.ts';

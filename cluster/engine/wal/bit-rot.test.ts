@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { assert } from '#base/assert.ts';
 import { type Files, TestDirectory } from './testing/directory.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { cleanup, render } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
 import type { DrillRunView } from '#api/drills/drills.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { act, cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { MemberReport } from '#api/ensemble/ensemble.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { MetricBlock } from '#api/history/metrics.ts';

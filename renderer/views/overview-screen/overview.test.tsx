@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { sampleVerdict } from '#renderer/store/testing/sample-verdict.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { act, cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { decodeRequest } from '#engine/store/wire/request.ts';
 import { requestFeed } from './request-feed.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { beforeAll, describe, expect, it } from 'vitest';
 import { defaultSettings } from '#api/ensemble/settings.ts';
 import { hex, type MemberId } from '#base/ids.ts';

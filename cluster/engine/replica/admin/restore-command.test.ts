@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import type { MemberId } from '#base/ids.ts';
 import { type AdminTestResponse, requestAdmin } from '../testing/admin-client.ts';

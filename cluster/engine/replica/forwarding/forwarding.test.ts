@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { logIndex, memberId, term } from '#base/ids.ts';
 import { appendBytesMax, forwardsInFlightBytesMax } from '#base/limits.ts';

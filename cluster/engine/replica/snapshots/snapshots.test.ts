@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { defaultSettings } from '#api/ensemble/settings.ts';
 import { type MemberId, nextIndex, zxid } from '#base/ids.ts';

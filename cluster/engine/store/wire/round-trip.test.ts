@@ -1,4 +1,5 @@
 /** Round-trip and fuzz tests for the wire codec. */
+// @module-tag sampled
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ByteReader, ByteWriter, MalformedInput } from '#base/bytes.ts';

@@ -1,4 +1,5 @@
 /** Checks the narration of recorded steps, under every fault of the consensus tests, against what the members did. */
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import type { EngineDefinition } from '#engine/consensus/engine.ts';
 import { Chaos } from '#engine/consensus/testing/chaos.ts';

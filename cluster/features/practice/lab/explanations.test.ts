@@ -1,4 +1,5 @@
 /** Checks the explanations of random histories against the members' states and replies. */
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { seededRandom } from '#engine/consensus/testing/random.ts';
 import { termOf } from '#engine/observation/observed-step.ts';

@@ -1,4 +1,5 @@
 /** Plays each lesson on the real cores and checks what the text of each step claims. */
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { type LessonName, lessonNames, stepsOf } from './lessons.ts';
 import { messageLabel } from './message-format.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { expect, it } from 'vitest';
 import { type ReplayName, replaySteps } from './replays.ts';
 import { World } from './world.ts';

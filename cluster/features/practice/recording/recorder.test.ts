@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { MemberReport } from '#api/ensemble/ensemble.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { AcknowledgedWrites } from './acknowledged-writes.ts';
 import { violationOf } from './testing/violation.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { AtomicMultis } from './atomic-multis.ts';
 import { violationOf } from './testing/violation.ts';

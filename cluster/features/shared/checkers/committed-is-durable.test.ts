@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { logIndex, type MemberId, memberId } from '#base/ids.ts';
 import { CommittedIsDurable } from './committed-is-durable.ts';

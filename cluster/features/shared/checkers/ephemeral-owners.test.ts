@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { sessionId } from '#base/ids.ts';
 import { EphemeralOwners } from './ephemeral-owners.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseExactJson } from './exact-numbers.ts';

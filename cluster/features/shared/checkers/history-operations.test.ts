@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import type { EventType, HistoryEvent, Value } from './history.ts';
 import { pairOperations } from './history-operations.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { IncreasingSequence } from './increasing-sequence.ts';
 import { violationOf } from './testing/violation.ts';

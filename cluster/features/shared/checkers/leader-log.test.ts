@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { logIndex, memberId, term } from '#base/ids.ts';
 import { LeaderLog } from './leader-log.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { incarnation, term } from '#base/ids.ts';
 import { MonotonicTerms } from './monotonic-terms.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { sessionId, term } from '#base/ids.ts';
 import { NoEarlyExpiry } from './no-early-expiry.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { memberId, term } from '#base/ids.ts';
 import { OneLeaderPerTerm } from './one-leader-per-term.ts';

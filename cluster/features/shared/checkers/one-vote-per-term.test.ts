@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { incarnation, memberId, term } from '#base/ids.ts';
 import { OneVotePerTerm } from './one-vote-per-term.ts';

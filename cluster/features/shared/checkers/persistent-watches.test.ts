@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { type LoggedEvent, PersistentWatches } from './persistent-watches.ts';
 import { violationOf } from './testing/violation.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { zxid } from '#base/ids.ts';
 import { RealTimeOrder } from './real-time-order.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { logIndex } from '#base/ids.ts';
 import { SameDigest } from './same-digest.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import type { Entry } from '#base/entry.ts';
 import { logIndex, memberId, term } from '#base/ids.ts';

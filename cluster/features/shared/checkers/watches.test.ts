@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { violationOf } from './testing/violation.ts';
 import { type Change, SessionWatches } from './watches.ts';

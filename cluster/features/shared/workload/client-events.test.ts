@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { expect, it } from 'vitest';
 import { unassistedEvent } from '#api/drills/unassisted.ts';
 import { eventText } from '#api/history/events.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { killedMs, sampleRecording } from '#renderer/store/testing/recording-samples.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { sampleRun } from '../../testing/sample-run.ts';

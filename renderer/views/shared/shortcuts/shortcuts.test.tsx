@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ScriptedConsole } from '../../testing/scripted-console.tsx';

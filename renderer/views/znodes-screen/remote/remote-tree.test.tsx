@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { engineName } from '#api/engine/engine-schemas.ts';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { generalize, siblingsPattern } from '#base/path-pattern.ts';

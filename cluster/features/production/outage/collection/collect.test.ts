@@ -1,4 +1,5 @@
 /** Runs the script of `muster collect` on folders without a server. */
+// @module-tag slow-file
 import { spawnSync } from 'node:child_process';
 import { readdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';

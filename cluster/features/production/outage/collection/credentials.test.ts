@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { writeEvidence } from '../diagnosis/testing/outages.ts';

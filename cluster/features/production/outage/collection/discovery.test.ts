@@ -1,4 +1,5 @@
 /** Runs the collection script on imitations of deployments. Their system folders are moved into a temporary folder. */
+// @module-tag slow-file
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { appendFileSync, chmodSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';

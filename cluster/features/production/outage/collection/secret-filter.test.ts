@@ -1,4 +1,5 @@
 /** Runs the log filter of `muster collect` with each shell and set of tools that this computer has. */
+// @module-tag sampled
 import { execFileSync, spawnSync } from 'node:child_process';
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

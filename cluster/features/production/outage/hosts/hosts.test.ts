@@ -1,4 +1,5 @@
 /** Reaches folders on this computer as servers, directly and through scripts that stand for `ssh` and `docker`. */
+// @module-tag slow-file
 
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,4 +1,5 @@
 /** Names one server in several ways. A script stands for `ssh`, and all its aliases lead to loopback addresses. */
+// @module-tag slow-file
 import { chmodSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';

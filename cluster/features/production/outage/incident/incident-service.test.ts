@@ -1,4 +1,5 @@
 /** Tests the console's commands. Jobs run in this process, and one for hosts only asks about its first phase. */
+// @module-tag slow-file
 import { cpSync, existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert, describe, expect, it, onTestFinished, vi } from 'vitest';

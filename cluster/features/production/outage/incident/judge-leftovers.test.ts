@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { spawnSync } from 'node:child_process';
 import { appendFileSync, readdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

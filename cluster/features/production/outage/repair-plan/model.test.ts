@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { expect, it } from 'vitest';
 import { sampleSize } from '#build/sample-size.ts';
 import { flaws, runMembershipModel, runModel } from './testing/model-run.ts';

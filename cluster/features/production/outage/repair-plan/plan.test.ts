@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { OutageDiagnosis } from '#api/outage/outage-diagnosis.ts';

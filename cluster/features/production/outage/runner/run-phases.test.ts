@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { readdirSync } from 'node:fs';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { operationsOf } from '../repair-plan/operations.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { addedText } from './server-log.ts';

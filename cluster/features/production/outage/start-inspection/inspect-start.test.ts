@@ -1,4 +1,5 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: These strings are shell scripts.
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { StartInspector } from './inspect-start.ts';
 import { installedHost, mainClass, release } from './testing/model-host.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { RemoteStatus } from '#api/remote/remote-status.ts';
 import { RemoteEnsemble } from '../remote-ensemble.ts';

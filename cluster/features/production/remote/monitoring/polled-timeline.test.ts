@@ -1,3 +1,4 @@
+// @module-tag sampled
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { RemoteServerStatus } from '#api/remote/remote-status.ts';

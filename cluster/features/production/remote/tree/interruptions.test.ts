@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { checkInterruptions, scenarios } from './testing/interruptions.ts';
 import { storeSessions } from './testing/store-sessions.ts';

@@ -1,4 +1,5 @@
 /** What subtree operations announce and refuse, on the embedded engine's store. */
+// @module-tag slow-file
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { RestorePlan } from '#api/recovery/backups.ts';
 import { zxid } from '#base/ids.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { inChinese } from '#i18n/chinese.ts';
 import type { HistoryEvent, Value } from '../history.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { HistoryEvent, Value } from '../history.ts';

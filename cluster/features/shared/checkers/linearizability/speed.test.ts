@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { checkLinearizable } from './checker.ts';
 import { mulberry32, simulateHistory } from './testing/simulated-history.ts';

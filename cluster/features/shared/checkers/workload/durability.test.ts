@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { checkDurability } from './durability.ts';
 import type { Rollback } from './rollbacks.ts';

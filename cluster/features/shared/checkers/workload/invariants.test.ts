@@ -1,4 +1,5 @@
 /** Tests the session, watch, ephemeral, lock and balance checkers on valid and invalid histories. */
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { checkBalances } from './balances.ts';
 import { checkEphemerals } from './ephemerals.ts';

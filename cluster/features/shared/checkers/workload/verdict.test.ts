@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { finalState, ScriptedHistory } from './testing/history.ts';
 import { checkWorkload, type WorkloadEvidence } from './verdict.ts';

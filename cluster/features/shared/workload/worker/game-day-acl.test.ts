@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { expect, it } from 'vitest';
 import { formatAclEntry, parseAclList } from '#api/tree/acl.ts';
 import { gameDayAcl } from './game-day-acl.ts';

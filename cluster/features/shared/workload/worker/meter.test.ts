@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { expect, it } from 'vitest';
 import { Meter } from './meter.ts';
 

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { expect, it } from 'vitest';
 import { sessionNumber } from './session-number.ts';
 

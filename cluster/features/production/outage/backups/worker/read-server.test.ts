@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { expect, it, vi } from 'vitest';
 import { fail } from '#base/result.ts';
 import { Refusal } from '#control/jobs/unusable-file.ts';

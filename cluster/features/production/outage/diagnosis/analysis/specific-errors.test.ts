@@ -1,4 +1,5 @@
 /** The cause follows from the specific error, whatever lines surround it. */
+// @module-tag sampled
 
 import { expect, it } from 'vitest';
 import { tlsProbeName } from '#base/tls-probe-name.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { failure, serverLine } from '../testing/excerpts.ts';

@@ -1,4 +1,5 @@
 /** A web page or a mail program changes the spaces and the line breaks of a text, but not its diagnosis. */
+// @module-tag sampled
 import { expect, it } from 'vitest';
 import { sampleSize } from '#build/sample-size.ts';
 import { excerpts, failure, serverLine } from '../testing/excerpts.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { type Identity, issue } from '../testing/certificates.ts';
 import { judgeFirst, type ServerEvidence } from '../testing/serving-ensemble.ts';

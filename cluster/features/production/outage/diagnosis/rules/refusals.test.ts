@@ -2,6 +2,7 @@
  * Every way in which a server refuses to start has its own fix. The cases come from the source and the start scripts of
  * 3.4, 3.8 and 3.9. Real servers produced the output for 59 of the 102, and the others are written from the source.
  */
+// @module-tag slow-file
 import { expect, it } from 'vitest';
 import type { OutageDiagnosis } from '#api/outage/outage-diagnosis.ts';
 import { serverLine } from '../testing/excerpts.ts';

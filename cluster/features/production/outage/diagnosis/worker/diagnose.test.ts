@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32, gzipSync } from 'node:zlib';

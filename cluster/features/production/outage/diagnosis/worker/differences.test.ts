@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { opcodes } from '#engine/store/wire/opcodes.ts';
 import {

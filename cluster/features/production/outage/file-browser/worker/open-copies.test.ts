@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { zxid } from '#base/ids.ts';

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { expect, it } from 'vitest';
 import { createSeededRandom, type SeededRandom } from '#base/seeded-random.ts';
 import { sampleSize } from '#build/sample-size.ts';

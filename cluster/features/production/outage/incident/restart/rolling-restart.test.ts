@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { randomInt } from 'node:crypto';
 import { statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

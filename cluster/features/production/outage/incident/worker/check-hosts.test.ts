@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { X509Certificate } from 'node:crypto';
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

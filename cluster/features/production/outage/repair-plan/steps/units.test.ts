@@ -1,4 +1,5 @@
 /** Runs the commands for a unit against a model of systemd's dependencies, on generated hosts. */
+// @module-tag sampled
 import { spawnSync } from 'node:child_process';
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 /** Runs the printed commands on a temporary folder. */
+// @module-tag slow-file
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import {

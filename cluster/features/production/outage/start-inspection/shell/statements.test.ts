@@ -1,4 +1,5 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: These strings are shell scripts.
+// @module-tag sampled
 /** Compares what the reader makes of generated scripts with what Bash does when it runs them. */
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';

@@ -1,3 +1,4 @@
+// @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import type { HistoryEvent, Value } from '../../history.ts';
 import { checkLinearizable } from '../checker.ts';
