@@ -42,13 +42,6 @@ function returnToCaller(args, env) {
   const folder = env['INIT_CWD'];
   const isOwnScript = resolve(env['npm_package_json'] ?? '') === join(repositoryRoot, 'package.json');
   if (folder === undefined || !isOwnScript || resolve(folder) === resolve(repositoryRoot)) return;
-  const kept = args[0] === 'test' ? undefined : findCheckoutPath([...args, env['MUSTER_HOME'] ?? ''], folder);
-  if (kept !== undefined) {
-    process.stderr.write(
-      `${kept} exists only in ${resolve(repositoryRoot)}, so paths are resolved from there.\n`,
-    );
-    return;
-  }
   process.chdir(folder);
   env['PWD'] = folder;
   if (args[0] !== 'test') return;
@@ -60,21 +53,6 @@ function returnToCaller(args, env) {
   for (const name of Object.keys(env))
     if (/^npm_(?:package_|lifecycle_|config_(?:(?:local_|global_)?prefix|globalconfig|loglevel)$)/.test(name))
       delete env[name];
-}
-
-/**
- * A script that was written for version 0.9 or earlier names its files from the root of the checkout.
- * @param {readonly string[]} words @param {string} folder
- */
-function findCheckoutPath(words, folder) {
-  return words
-    .map((word) => word.replace(/^--[\w-]+=/, ''))
-    .find(
-      (path) =>
-        /[./\\]/.test(path) &&
-        existsSync(resolve(repositoryRoot, path)) &&
-        !existsSync(resolve(folder, path)),
-    );
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {

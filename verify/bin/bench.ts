@@ -77,7 +77,7 @@ const command = new Command('bench')
       .default('builtin'),
   )
   .option('--quick', 'run once with 20% of the default load')
-  .option('--share, --scale <factor>', 'scale the default load, for example by 0.01', parseScale)
+  .option('--scale <factor>', 'scale the default load, for example by 0.01', parseScale)
   .option('--no-apache', 'skip Apache ZooKeeper')
   .option('--profile', 'profile the Muster leader under each load')
   .option('--json', 'print one JSON object instead of the table')

@@ -41,12 +41,7 @@ process.exitCode = await main(
     .description('Run every drill with its scripted operators and check the results.')
     .option('--only <drills>', 'drills to run, such as D05,D13', parseDrillIds)
     .option('--kinds <kinds>', `kinds of run: ${jobKinds.join(', ')}`, parseKinds, jobKinds)
-    .option(
-      '--at-once, --parallel <count>',
-      'number of parallel drills',
-      integerParser({ min: 1, max: 50 }),
-      6,
-    )
+    .option('--parallel <count>', 'number of parallel drills', integerParser({ min: 1, max: 50 }), 6)
     .option('--seed <seed>', 'the seed of every run (default: random)')
     .option('--repeat <count>', 'number of repetitions', integerParser({ min: 1, max: 100 }), 1)
     .option(

@@ -32,7 +32,7 @@ function runBenchmark(...args: readonly string[]): readonly Row[] {
 describe('benchmark', () => {
   it('measures every workload and writes a report', { timeout: timeoutMs }, () => {
     const report = join(folder, 'report.md');
-    const rows = runBenchmark('--only', 'load,sessions,watches', '--share', '0.002', '--report', report);
+    const rows = runBenchmark('--only', 'load,sessions,watches', '--scale', '0.002', '--report', report);
     const rates = rows.filter(({ metric }) => metric === 'throughput');
     expect(rates).toHaveLength(9);
     expect(rates.filter(({ muster }) => !(muster.median > 0))).toEqual([]);
@@ -44,7 +44,7 @@ describe('benchmark', () => {
     tags: ['exhaustive'],
     timeout: timeoutMs,
   }, () => {
-    const rows = runBenchmark('--only', 'scale', '--share', '0.003');
+    const rows = runBenchmark('--only', 'scale', '--scale', '0.003');
     const lost = rows.filter(({ metric }) => metric === 'lost');
     expect(lost.map(({ muster }) => muster.median)).toEqual([0, 0, 0, 0, 0, 0]);
   });

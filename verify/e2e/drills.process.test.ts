@@ -65,7 +65,7 @@ it('gets the expected result for every scripted operator of three drills', longS
     'reference,wrong,autopilot',
     '--hold',
     '3',
-    '--at-once',
+    '--parallel',
     '3',
   );
   for (const row of ['D01 +reference', 'D05 +wrong:forces', 'D13 +autopilot'])

@@ -170,8 +170,8 @@ describe('further cases', { tags: ['exhaustive'], timeout: 600_000 }, () => {
         { cwd: home.folder },
       ).catch((failure) => failure);
     writeFileSync(join(home.folder, 'server.log'), 'java.io.IOException: No space left on device\n');
-    expect((await diagnose('server.log')).stderr).not.toMatch(/ENOENT|exists only in/);
-    expect((await diagnose('README.md')).stderr).toContain('README.md exists only in');
+    expect((await diagnose('server.log')).stderr).not.toContain('ENOENT');
+    expect((await diagnose('README.md')).stderr).toContain('ENOENT');
   });
 
   it('names the instance of each session', { tags: ['linux'] }, async () => {
