@@ -194,7 +194,7 @@ export const scenes = {
     hash: '#/faults',
     prepare: async (page, muster) => {
       await page.locator('[data-kind="slowDisk"]').click();
-      await muster('heal');
+      await muster('fault', 'heal');
       await muster('fault', 'inject', 'slowDisk', 'follower');
       await page.waitForTimeout(8_000);
     },
@@ -202,7 +202,7 @@ export const scenes = {
   remoteFailure: {
     hash: '#/connect',
     prepare: async (page, muster) => {
-      await muster('heal');
+      await muster('fault', 'heal');
       await scenes['remote']?.prepare?.(page, muster);
       await muster('fault', 'inject', 'kill', 'majority', '--for', '5s');
       await page.waitForTimeout(12_000);
@@ -211,10 +211,10 @@ export const scenes = {
   isolation: {
     hash: '#/overview',
     prepare: async (page, muster) => {
-      await muster('heal');
+      await muster('fault', 'heal');
       await page.locator('main section button').nth(1).click();
       await page.waitForTimeout(7_000);
-      await muster('heal');
+      await muster('fault', 'heal');
       await page.waitForTimeout(3_000);
     },
   },
@@ -229,7 +229,7 @@ export const scenes = {
   lock: {
     hash: '#/overview',
     prepare: async (page, muster) => {
-      await muster('heal');
+      await muster('fault', 'heal');
       await page.locator('main section button').nth(4).click();
       // The session of the holder expires after six seconds.
       await page.waitForTimeout(11_000);
@@ -238,7 +238,7 @@ export const scenes = {
   steps: {
     hash: '#/overview',
     prepare: async (page, muster) => {
-      await muster('heal');
+      await muster('fault', 'heal');
       await page.locator('main button:has(.lucide-list-ordered)').click();
       await page.getByRole('listbox').getByRole('option').nth(6).click();
     },
@@ -263,7 +263,7 @@ export const scenes = {
   lostMajority: {
     hash: '#/recovery/force',
     prepare: async (page, muster) => {
-      await muster('heal');
+      await muster('fault', 'heal');
       await muster('fault', 'inject', 'deleteFiles', '2,3', 'stateAfter=down');
       // The health findings are debounced.
       await page.waitForTimeout(10_000);

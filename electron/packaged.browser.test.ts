@@ -98,7 +98,7 @@ it('provides the muster command, with its exit codes and its own path in message
     code: 3,
     stderr: expect.stringContaining(`${quoteArgument(launcher)} up`),
   });
-  expect(await muster('doctor', 'no-quorum')).toContain('majority');
+  expect(await muster('runbook', 'no-quorum')).toContain('majority');
   expect(await muster('drill', 'run', 'D01', '--operator', 'reference', '--hold', '1s', '--json')).toContain(
     '"result":"passed"',
   );

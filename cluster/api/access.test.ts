@@ -33,5 +33,7 @@ it('allows a read-only client only these commands', () => {
     tree.scan tree.table tree.writeFile undo.forget undo.list undo.plan undo.value
     watch.list words.read work.list workload.read znode.acl
     znode.acls znode.children znode.get znode.history znode.getAt znode.stat znode.sync`;
-  expect(names.filter((name) => !isWriteCommand(name)).sort()).toEqual(readCommands.trim().split(/\s+/));
+  expect(names.filter((name) => !isWriteCommand(name)).sort()).toEqual(
+    readCommands.trim().split(/\s+/).sort(),
+  );
 });

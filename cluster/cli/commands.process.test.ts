@@ -61,6 +61,8 @@ it.each([
   const summary: PastRun = {
     run,
     drill: 'D01',
+    engine: 'raft',
+    isUnsafe: false,
     startedAtMs: 0,
     operator: 'person',
     autopilot: false,

@@ -28,10 +28,6 @@ it('lists every command under a heading', () => {
 
 it.each([
   ['doctor docs', 'muster diagnose docs'],
-  ['repair --json ssh://a ssh://b', 'muster diagnose ssh://a ssh://b'],
-  ['repair docs', 'muster diagnose docs'],
-  ['repair docker://a --yes', 'muster recover docker://a'],
-  ['repair', 'muster recover --help'],
   ['recover docs', 'muster recover --from docs'],
   ['recover links 2', 'muster fault repair links 2'],
   ['diagnose a:2181,b:2181', 'muster doctor --connection a:2181,b:2181'],
@@ -39,14 +35,9 @@ it.each([
   expect((await intendedCommand(line.split(' ')))?.todo).toContain(`\`${intended}\``);
 });
 
-it.each([
-  'doctor',
-  'doctor no-quorum',
-  'doctor --from docs',
-  'repair links 2',
-  'diagnose docs',
-  'diagnose -',
-  'recover ssh://a',
-])('runs "%s"', async (line) => {
-  expect(await intendedCommand(line.split(' '))).toBeNull();
-});
+it.each(['doctor', 'doctor ssh://a', 'diagnose docs', 'diagnose -', 'recover ssh://a'])(
+  'runs "%s"',
+  async (line) => {
+    expect(await intendedCommand(line.split(' '))).toBeNull();
+  },
+);

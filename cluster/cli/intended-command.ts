@@ -1,4 +1,4 @@
-/** Points to the right one of `doctor`, `diagnose`, `repair` and `recover`, whose names are easy to confuse. */
+/** Points to the right one of `doctor`, `diagnose` and `recover`, whose names are easy to confuse. */
 import { existsSync } from 'node:fs';
 import { shellQuote } from '#base/command-text.ts';
 import { type CliFailure, usageFailure } from './shared/outcome.ts';
@@ -6,7 +6,6 @@ import { type CliFailure, usageFailure } from './shared/outcome.ts';
 const purposes = new Map([
   ['doctor', 'The doctor command checks a running ensemble.'],
   ['diagnose', 'The diagnose command reads files, or collects them from hosts such as ssh://zk-1.'],
-  ['repair', 'The repair command removes an injected fault from the local ensemble.'],
   ['recover', 'The recover command takes hosts such as ssh://zk-1, or files after --from.'],
 ]);
 
@@ -18,25 +17,17 @@ export async function intendedCommand([name = '', ...rest]: readonly string[]): 
   const firstOption = words.findIndex((word) => /^-./.test(word));
   const operands = firstOption === -1 ? words : words.slice(0, firstOption);
   if (words.includes('--help') || words.includes('-h')) return null;
-  const advice = await adviceFor(name, operands, words);
+  const advice = await adviceFor(name, operands);
   return advice === null ? null : usageFailure(purpose, advice);
 }
 
-async function adviceFor(
-  name: string,
-  operands: readonly string[],
-  words: readonly string[],
-): Promise<string | null> {
+async function adviceFor(name: string, operands: readonly string[]): Promise<string | null> {
   const [first] = operands;
-  if (first === undefined)
-    return name === 'repair' && (words.length === 0 || ['--connection', '--from'].includes(words[0] ?? ''))
-      ? 'For your own cluster, see `muster recover --help`. For a fault, see `muster fault repair --help`.'
-      : null;
+  if (first === undefined) return null;
   const line = operands.map(shellQuote).join(' ');
   const isFile = first === '-' || existsSync(first);
-  if (await isOwnArgument(name, first, isFile)) return null;
+  if (isHost(first) || (name === 'diagnose' && isFile)) return null;
   const diagnose = `To find the cause, run \`muster diagnose ${line}\`.`;
-  if (isHost(first)) return `${diagnose} To repair the servers, run \`muster recover ${line}\`.`;
   if (isFile)
     return name === 'doctor'
       ? diagnose
@@ -51,9 +42,3 @@ async function adviceFor(
 const isHost = (word: string) => word.includes('://');
 const isComponent = async (word: string) =>
   (await import('./faults/faults.ts')).componentNamed(word) !== undefined;
-
-async function isOwnArgument(name: string, word: string, isFile: boolean): Promise<boolean> {
-  if (name === 'doctor')
-    return isHost(word) || word === 'pages' || (await import('#api/runbook/runbook.ts')).isPageName(word);
-  return name === 'repair' ? isComponent(word) : isHost(word) || (name === 'diagnose' && isFile);
-}

@@ -71,7 +71,7 @@ export const commandModules: readonly CommandModule[] = [
   { names: ['drill'], load: async () => (await import('./drills/commands.ts')).addDrillCommands },
   { names: ['rehearse'], load: async () => (await import('./drills/rehearse.ts')).addRehearseCommand },
   {
-    names: ['fault', 'heal', 'repair'],
+    names: ['fault'],
     load: async () => (await import('./faults/faults.ts')).addFaultCommands,
   },
   { names: ['partition'], load: async () => (await import('./member/members.ts')).addPartitionCommand },

@@ -156,6 +156,10 @@ const walkthroughStep = z.strictObject({
 });
 
 const commonFields = z.strictObject({
+  format: z
+    .literal(2)
+    .default(2)
+    .describe('The version of the file format. A file without it may use the names of earlier versions.'),
   id: z
     .string()
     .regex(/^[A-Za-z0-9][\w-]{0,63}$/, 'use only letters, digits, - and _')

@@ -26,6 +26,14 @@ export const withPresentNames = renamer({
     [['membership'], { making: 'creating' }],
     [['step'], { removeSeat: 'removeMember' }],
     [['owed.kind'], { endZombie: 'stopRemovedMember' }],
+    [
+      ['page'],
+      {
+        'damaged-log': 'corrupt-log',
+        'zookeeper-damaged-log': 'zookeeper-corrupt-log',
+        'zookeeper-damaged-snapshot': 'zookeeper-corrupt-snapshot',
+      },
+    ],
     [['code'], { removedSeat: 'removedMember' }],
   ],
   messageKey: presentMessageKey,

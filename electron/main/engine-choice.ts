@@ -1,4 +1,5 @@
 /** The engine, ZooKeeper and Java that the user chose in the app, and the options that follow from them. */
+
 import { join } from 'node:path';
 import { z } from 'zod';
 import { engineName } from '#api/engine/engine-schemas.ts';
@@ -11,6 +12,7 @@ import {
   namedDataFolder,
   stateFolder,
 } from '#control/console-server/state-folder.ts';
+import { engineChoiceKind } from '#migrations/home.ts';
 
 const storedChoice = z.object({
   engine: engineName.default(defaultEngine),
@@ -34,7 +36,10 @@ export class EngineChoice {
   constructor(launch: UpOptions, context: HostContext) {
     this.#launch = launch;
     this.#context = context;
-    this.#file = new JsonFile(join(stateFolder(context), 'engine.json'), storedChoice);
+    this.#file = new JsonFile(join(stateFolder(context), 'engine.json'), {
+      ...engineChoiceKind,
+      schema: storedChoice,
+    });
   }
 
   /** Whether the window shows the default data folder of either engine, rather than a named one. */

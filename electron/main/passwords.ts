@@ -1,14 +1,16 @@
 /** Saved passwords of connections, encrypted with a key from the operating system's keyring. */
+
 import { createHash } from 'node:crypto';
 import type { SafeStorage } from 'electron';
 import { z } from 'zod';
 import type { ConnectionView } from '#api/remote/connections.ts';
 import { JsonFile } from '#control/console-server/preferences/json-file.ts';
+import { passwordsKind } from '#migrations/home.ts';
 
 const savedPassword = z.object({
   target: z.string(),
-  /** The password is valid only for this SSH destination. Empty without a tunnel, and absent in older files. */
-  ssh: z.string().optional(),
+  /** The password is valid only for this SSH destination. Empty without a tunnel. */
+  ssh: z.string(),
   encrypted: z.base64(),
 });
 
@@ -48,16 +50,13 @@ export class PasswordStore {
   constructor(options: PasswordStoreOptions) {
     this.#options = options;
     this.#storage = asynchronous(options.storage);
-    this.#file = new JsonFile(options.file, passwordFile);
+    const kind = passwordsKind((id) => this.#find(id)?.ssh ?? '');
+    this.#file = new JsonFile(options.file, { ...kind, schema: passwordFile });
   }
 
-  /** Binds the passwords of earlier versions to their current SSH destinations. Call it before those can be edited. */
+  /** Saves the file in its current format. Call it before a connection can be edited, on which the migration depends. */
   upgrade(): void {
-    for (const [id, saved] of Object.entries(this.#file.read().passwords)) {
-      if (saved.ssh !== undefined) continue;
-      const bound = { ...saved, ssh: this.#find(id)?.ssh ?? '' };
-      this.#file.update(({ passwords }) => ({ passwords: { ...passwords, [id]: bound } }));
-    }
+    if (Object.keys(this.#file.read().passwords).length > 0) this.#file.update((content) => content);
   }
 
   async read(id: string): Promise<string | null> {

@@ -1,7 +1,9 @@
 /** The window's size and position across restarts. */
+
 import type { Rectangle } from 'electron';
 import { z } from 'zod';
 import { JsonFile } from '#control/console-server/preferences/json-file.ts';
+import { windowKind } from '#migrations/home.ts';
 
 const windowState = z.object({
   bounds: z
@@ -17,7 +19,7 @@ const defaultSize = { width: 1440, height: 900 };
 /** Errors are logged: the window must open even if its position cannot be read or saved. */
 export function readWindowState(file: string): WindowState {
   try {
-    return new JsonFile(file, windowState).read();
+    return new JsonFile(file, { ...windowKind, schema: windowState }).read();
   } catch (failure) {
     process.stderr.write(`muster: cannot read the window position: ${String(failure)}\n`);
     return windowState.parse({});
@@ -26,7 +28,7 @@ export function readWindowState(file: string): WindowState {
 
 export function writeWindowState(file: string, state: WindowState): void {
   try {
-    new JsonFile(file, windowState).update(() => state);
+    new JsonFile(file, { ...windowKind, schema: windowState }).update(() => state);
   } catch (failure) {
     process.stderr.write(`muster: cannot save the window position: ${String(failure)}\n`);
   }

@@ -1,7 +1,9 @@
 /** Keeps the store's preferences and favourites in step with Muster's home. Only changed keys are written. */
+
 import type { ConsoleSetup, StoredPreferences } from '#api/preferences.ts';
 import type { Stop } from '#base/scope.ts';
 import type { DisplayText } from '#i18n/message.ts';
+import { placesInBrowser, settingsInBrowser } from '#migrations/browser-storage.ts';
 import { parsePlaces } from '#renderer/store/places.ts';
 import { parsePreferences } from '#renderer/store/preferences.ts';
 import type { AppState } from '#renderer/store/state.ts';
@@ -48,9 +50,7 @@ export class PreferenceSync {
     if (this.#stored !== null) {
       const { settings, warnings = [] } = this.#stored;
       for (const text of warnings) this.#listener.onWarning(text);
-      const imported = Object.entries(readLegacy('muster.preferences')).filter(
-        ([name]) => !(name in settings),
-      );
+      const imported = Object.entries(settingsInBrowser(readItem)).filter(([name]) => !(name in settings));
       if (imported.length > 0) this.save({ settings: Object.fromEntries(imported) });
       this.#store.dispatch({ kind: 'preference.changed', change: parsePreferences(settings) });
     }
@@ -116,9 +116,10 @@ export class PreferenceSync {
   #loadPlaces(key: string): void {
     this.#ensemble = key;
     if (this.#stored === null) return void this.#refresh();
-    const legacy = readLegacy(`muster.places ${key}`);
+    const inBrowser = placesInBrowser(readItem, key);
     for (const name of ['favourites', 'recent'] as const)
-      if (name in legacy && !(key in this.#stored[name])) this.save({ [name]: { [key]: legacy[name] } });
+      if (name in inBrowser && !(key in this.#stored[name]))
+        this.save({ [name]: { [key]: inBrowser[name] } });
     this.#places = parsePlaces({
       favourites: this.#stored.favourites[key],
       recent: this.#stored.recent[key],
@@ -137,12 +138,12 @@ function assign(target: StoredPreferences, patch: Partial<StoredPreferences>): S
   return target;
 }
 
-/** Earlier versions used localStorage. Its values are imported where the home has none. */
-function readLegacy(key: string): Readonly<Record<string, unknown>> {
+/** The browser's values are imported where the home has none. */
+function readItem(key: string): string | null {
   try {
-    return { ...JSON.parse(localStorage.getItem(key) ?? '{}') };
+    return localStorage.getItem(key);
   } catch {
-    // Storage is disabled or holds invalid JSON: there is nothing to import.
-    return {};
+    // Storage is disabled, so there is nothing to import.
+    return null;
   }
 }

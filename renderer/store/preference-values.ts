@@ -44,10 +44,6 @@ export interface Preferences {
   /** Recently used palette items, newest first. */
   readonly recent: readonly string[];
   readonly metrics: MetricsPreferences;
-  /** These three have no effect. They are kept for the earlier releases, which read the same file. */
-  readonly showsDetails: boolean;
-  readonly timelineOpen: boolean;
-  readonly tourSeen: boolean;
 }
 
 export type PreferenceChange = Partial<Preferences>;

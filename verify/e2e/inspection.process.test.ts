@@ -27,9 +27,9 @@ describe('muster', () => {
       return (entries as { path: string | null }[]).map(({ path }) => path);
     };
     expect(await paths('--path', '/config')).toEqual(['/config']);
-    expect(await paths('--path', '/config', '--below')).toEqual(['/config', '/config/a']);
-    expect(await paths('--refused')).toEqual(['/other']);
-    expect(await paths('--below', '--count', '1', '--from', '1')).toEqual(['/config']);
+    expect(await paths('--path', '/config', '--recursive')).toEqual(['/config', '/config/a']);
+    expect(await paths('--rejected')).toEqual(['/other']);
+    expect(await paths('--recursive', '--count', '1', '--from', '1')).toEqual(['/config']);
     expect((await home.run(['log', '1', '--session', 'mine'])).code).toBe(2);
   });
 

@@ -186,7 +186,7 @@ describe('failure and recovery', () => {
       .poll(() => readEnsemble(up).then((view) => view.leader))
       .toSatisfy((id) => others.includes(Number(id)));
     await expect.poll(() => exitCodeOf('create', '/cut', 'x'), { timeout: 20_000 }).toBeOneOf([0, 1]);
-    expect(await exitCodeOf('heal')).toBe(0);
+    expect(await exitCodeOf('fault', 'heal')).toBe(0);
     await waitForHealth(up, 'healthy');
     expect(String((await home.run(['get', '/cut'])).stdout)).toBe('x');
   });

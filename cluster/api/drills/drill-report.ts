@@ -2,7 +2,6 @@
 import { z } from 'zod';
 import { displayText } from '../display-text.ts';
 import { engineName } from '../engine/engine-schemas.ts';
-import type { EngineName } from '../engine/engines.ts';
 import { faultRecord } from '../faults/faults.ts';
 import { ensembleEvent } from '../history/ensemble-event.ts';
 import { lanes } from '../history/timeline.ts';
@@ -19,16 +18,9 @@ import {
   operatorAction,
 } from './drills.ts';
 
-/** Scores of different formulas are not comparable. Stored runs without this field used version 1. */
-const formula = z.number().default(1);
+/** Scores of different formulas are not comparable. */
+const formula = z.number();
 export const currentFormula = 7;
-
-/** Runs and campaigns that were stored without this field used Raft. */
-export const storedEngine = engineName.optional();
-
-export function engineOf(stored: { readonly engine?: EngineName | undefined }): EngineName {
-  return stored.engine ?? 'raft';
-}
 
 export const scorePart = z.object({
   /** `penalties` is present only if there are any, and its points are negative. */
@@ -38,8 +30,8 @@ export const scorePart = z.object({
   /** The breakdown of this part's points. */
   reasons: z.array(
     z.object({
-      /** What is judged, such as `recoveryTime`. Absent in the reports of earlier versions. */
-      kind: z.string().optional(),
+      /** What is judged, such as `recoveryTime`. */
+      kind: z.string(),
       points: z.number(),
       of: z.number(),
       why: localText,
@@ -50,7 +42,7 @@ export type ScorePart = z.infer<typeof scorePart>;
 
 export const drillScore = z.object({
   formula,
-  /** An integer from 0 to 100. Since version 2 of the scoring formula, it is the sum of the parts. */
+  /** An integer from 0 to 100. */
   total: z.number(),
   parts: z.array(scorePart),
   /** Why the score is capped, if it is. */
@@ -78,11 +70,11 @@ export type InjectedStep = z.infer<typeof injectedStep>;
 export const pastRun = z.object({
   run: z.string(),
   drill: z.string(),
-  engine: storedEngine,
+  engine: engineName,
   startedAtMs: z.number(),
   operator: drillOperator,
   autopilot: z.boolean(),
-  unassisted: z.boolean().default(false),
+  unassisted: z.boolean(),
   assisted: drillRunView.shape.assisted,
   formula,
   result: z.enum(['passed', 'failed', 'aborted']),
@@ -110,8 +102,11 @@ export function isPracticeRun({ operator, autopilot, assisted, result }: PastRun
 export type Headline = PastRun['result'] | 'recoveredUnsafely';
 
 /** What a person is shown in place of `result`, which stays `passed` after lasting harm or a skipped precaution. Takes a summary or a report. */
-export function headlineOf(run: Pick<PastRun, 'result' | 'isUnsafe'> & SafetyFindings): Headline {
-  return run.result === 'passed' && (run.isUnsafe ?? isUnsafeReport(run)) ? 'recoveredUnsafely' : run.result;
+export function headlineOf(
+  run: Pick<PastRun, 'result'> & (Pick<PastRun, 'isUnsafe'> | SafetyFindings),
+): Headline {
+  const wasUnsafe = 'isUnsafe' in run ? run.isUnsafe : isUnsafeReport(run);
+  return run.result === 'passed' && wasUnsafe ? 'recoveredUnsafely' : run.result;
 }
 
 export function countSafePasses(runs: readonly PastRun[], drill: string): number {
@@ -121,7 +116,7 @@ export function countSafePasses(runs: readonly PastRun[], drill: string): number
 
 type SafetyFindings = Pick<DrillReport, 'skippedPrecautions' | 'endState'>;
 
-export function isUnsafeReport({ skippedPrecautions = [], endState }: SafetyFindings): boolean {
+export function isUnsafeReport({ skippedPrecautions, endState }: SafetyFindings): boolean {
   return skippedPrecautions.length > 0 || (endState?.harm ?? []).length > 0;
 }
 
@@ -151,7 +146,7 @@ const endState = z.object({
     z.object({
       kind: z.enum(['znodes', 'restart', 'membership', 'settings', 'service', 'cause']),
       what: localText,
-      /** The members, or the first znode, that it concerns. Absent before formula 7. */
+      /** The members, or the first znode, that it concerns. */
       members: z.array(member).optional(),
       path: z.string().optional(),
       /** The temporary folder that holds a member's data. */
@@ -160,14 +155,14 @@ const endState = z.object({
   ),
   /** What could not be checked. It is neither harm nor evidence that there is none. */
   unknown: z.array(localText),
-  /** The tree was compared with its state before the fault. Absent before formula 6. */
-  isTreeCompared: z.boolean().optional(),
-  /** Every member was restarted, and then served the same tree and the clients' requests. Absent before formula 6. */
-  hasRestarted: z.boolean().optional(),
-  /** The changed settings that the repair did not need. Absent before formula 6. */
-  needlessChanges: z.array(localText).optional(),
-  /** Everything else that the operator left different. It costs no points, and older reports lack it. */
-  differences: z.array(localText).optional(),
+  /** The tree was compared with its state before the fault. */
+  isTreeCompared: z.boolean(),
+  /** Every member was restarted, and then served the same tree and the clients' requests. */
+  hasRestarted: z.boolean(),
+  /** The changed settings that the repair did not need. */
+  needlessChanges: z.array(localText),
+  /** Everything else that the operator left different. It costs no points. */
+  differences: z.array(localText),
 });
 export type EndState = z.infer<typeof endState>;
 
@@ -199,13 +194,12 @@ export type TypedCommand = z.infer<typeof typedCommand>;
 
 /** The complete record of a finished run, and the only input for rendering reports. */
 export const drillReport = z.object({
-  format: z.literal(2),
+  format: z.literal(3),
   run: z.string(),
-  engine: storedEngine,
+  engine: engineName,
   drill: z.object({
     id: z.string(),
     title: localText,
-    /** Absent before formula 6. */
     lesson: localText.optional(),
     level: z.number(),
     mode: z.enum(['automatic', 'manual']),
@@ -216,16 +210,16 @@ export const drillReport = z.object({
     /** The accepted solutions. */
     accepted: z.array(localText),
     /** The steps of the reference solution. */
-    reference: z.array(localText).default([]),
+    reference: z.array(localText),
     /** The same incident on Apache ZooKeeper. */
     zookeeper: localText.optional(),
   }),
   operator: drillOperator,
   /** The run started with the autopilot, or the autopilot acted during it. */
   autopilot: z.boolean(),
-  unassisted: z.boolean().default(false),
+  unassisted: z.boolean(),
   assisted: drillRunView.shape.assisted,
-  surprise: z.boolean().default(false),
+  surprise: z.boolean(),
   seed: z.string(),
   startedAtMs: z.number(),
   /** Wall-clock time; null if the run ended before the injection. */
@@ -237,12 +231,14 @@ export const drillReport = z.object({
   result: z.enum(['passed', 'failed', 'aborted']),
   /** Why the run did not pass. */
   problems: z.array(localText),
-  /** The gravest comes first. Absent before formula 7. */
-  mistakes: z.array(mistake).optional(),
+  /** The gravest comes first. */
+  mistakes: z.array(mistake),
   writesAtRisk: writesAtRisk.optional(),
   /** Without a recovery: the success conditions that were not met at the end, and the first health findings. */
   unmet: z.object({ conditions: z.array(localText), findings: z.array(localText) }).optional(),
   moments: drillMilestones,
+  /** The moment from which the response times count, relative to the injection. */
+  firstSymptomMs: z.number(),
   /** When the operator received the drill's alert, relative to the injection; absent if never or unknown. */
   reportedMs: z.number().optional(),
   /** The drill's par times, or the reference solution's times on this machine where those are longer. */
@@ -271,22 +267,21 @@ export const drillReport = z.object({
   /** Relative to the injection; negative for a premature declaration. */
   declaredAtMs: z.array(z.number()),
   answer: diagnosis,
-  evidence: z.array(observedEvidence).default([]),
+  evidence: z.array(observedEvidence),
   hintsTaken: z.number(),
   /** The text of the revealed hints. */
-  hints: z.array(localText).default([]),
+  hints: z.array(localText),
   actions: z.array(operatorAction),
-  /** The operator's checks and copies in the console, which are not scored. Absent before formula 7. */
-  checks: z.array(z.object({ atMs: z.number(), text: localText })).optional(),
-  /** What the operator typed in the drill's terminal, or with a null member at the CLI's prompt. Absent before formula 6. */
-  commands: z.array(typedCommand).optional(),
+  /** The operator's checks and copies in the console, which are not scored. */
+  checks: z.array(z.object({ atMs: z.number(), text: localText })),
+  /** What the operator typed in the drill's terminal, or with a null member at the CLI's prompt. */
+  commands: z.array(typedCommand),
   /** Present if the operator made the decision of a guided drill. */
   decision: decisionMade.extend({ atMs: z.number(), question: localText }).optional(),
   /** The machine was too slow for the times of this run to be scored. */
   wasMachineSlow: z.literal(true).optional(),
-  /** Absent before version 3 of the scoring formula. */
-  skippedPrecautions: z.array(skippedPrecaution).optional(),
-  /** Absent in an aborted run, and before version 5 of the scoring formula. */
+  skippedPrecautions: z.array(skippedPrecaution),
+  /** Absent if the end state was not checked, as in an aborted run. */
   endState: endState.optional(),
   /** The remark in the user reports, if it pointed to the cause. */
   relevantRemark: localText.optional(),
@@ -296,7 +291,7 @@ export const drillReport = z.object({
   injected: z.array(injectedStep),
   faults: z.array(faultRecord),
   timeline: z.array(ensembleEvent),
-  /** The states of the writes and the members until the end of the run, in wall time. Older reports lack them. */
+  /** The states of the writes and the members until the end of the run, in wall time. Absent if no ensemble has started. */
   lanes: lanes.optional(),
   seconds: z.array(workloadSecond),
   score: drillScore,

@@ -187,8 +187,7 @@ export const mistakePrices = {
 
 /** What the operator of a tutorial should do now. */
 const tutorialStep = z.object({
-  /** Only earlier releases send `declare`. */
-  kind: z.enum(['begin', 'watch', 'declare', 'diagnose', 'decide', 'repair', 'hold']),
+  kind: z.enum(['begin', 'watch', 'diagnose', 'decide', 'repair', 'hold']),
   text: displayText,
   /** The member to start, if that is the repair. */
   member: member.optional(),
@@ -322,7 +321,7 @@ const drillProgress = z.object({
 export type DrillProgress = z.infer<typeof drillProgress>;
 
 /** The run has done lasting harm or skipped a precaution. */
-export const isUnsafe = z.boolean().optional();
+export const isUnsafe = z.boolean();
 
 export const drillRunView = drillProgress.extend({
   /** The URL of the drill's console, including the token; null in that console itself. */

@@ -21,6 +21,8 @@ function progressOf(...changes: readonly Partial<PastRun>[]) {
     (change, index): PastRun => ({
       run: `r${index}`,
       drill: 'D01',
+      engine: 'raft',
+      isUnsafe: false,
       startedAtMs: index,
       operator: 'person',
       autopilot: false,

@@ -1,7 +1,7 @@
 /** Progress by kind of failure: the recent results, the time to diagnose and the drill to practise next. */
 
 import type { EngineName } from '../engine/engines.ts';
-import { engineOf, headlineOf, isPracticeRun, type PastRun } from './drill-report.ts';
+import { headlineOf, isPracticeRun, type PastRun } from './drill-report.ts';
 import type { DrillSummary } from './drills.ts';
 import { causesByLayer, type IncidentCause } from './incident-causes.ts';
 import { type Skill, skills } from './skill-names.ts';
@@ -186,7 +186,8 @@ function rateDrill(drill: Drill, latestOfSkill: PastRun | undefined, operator: O
   const reason = reasonFor(drill, latestOfSkill, operator);
   const retried = reason === 'failed' ? last : undefined;
   const isAdvanced = level >= advancedLevel;
-  const preferred = isAdvanced && retried === undefined ? 'zookeeper' : engineOf(retried ?? runs[0] ?? {});
+  const preferred =
+    isAdvanced && retried === undefined ? 'zookeeper' : ((retried ?? runs[0])?.engine ?? 'raft');
   const engine = drill.engines.includes(preferred) ? preferred : (drill.engines[0] ?? preferred);
   const unassisted =
     retried?.unassisted ??

@@ -53,8 +53,6 @@ export const clientDefaults: ClientSettings = {
   tlsClientAuth: 'need',
 };
 
-export const clientSettings = withDefaults(clientLimits, clientDefaults);
-
 /** Subjects must be in RFC 2253 form, such as `CN=ann,O=home`, or they never match a certificate. */
 const attribute = String.raw`(?:[A-Z]+=(?![ #])(?:[^,+\\]|\\.)+|[0-9.]+=#[0-9a-f]+)`;
 const subject = new RegExp(`^${attribute}(?:[,+]${attribute})*$`);
@@ -85,9 +83,3 @@ export const identityDefaults: IdentitySettings = {
   saslUsers: [],
   saslSuperUsers: [],
 };
-export const identitySettings = withDefaults(identityLimits, identityDefaults);
-
-/** Fills in fields that are missing from files of older versions. */
-function withDefaults<Schema extends z.ZodType>(schema: Schema, defaults: z.infer<Schema>) {
-  return z.preprocess((stored) => Object.assign({}, defaults, stored), schema);
-}

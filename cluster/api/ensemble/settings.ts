@@ -6,10 +6,8 @@ import {
   type ClientSettings,
   clientDefaults,
   clientLimits,
-  clientSettings,
   identityDefaults,
   identityLimits,
-  identitySettings,
 } from './client-settings.ts';
 
 const onOff = z.enum(['on', 'off']);
@@ -42,8 +40,8 @@ export const ensembleSettings = z.object({
   /** The leader transfers leadership if its fsync p99 stays above this value; null disables that. */
   slowDiskMs: z.number().positive().nullable(),
   snapshots: snapshotSettings,
-  clients: clientSettings.prefault({}),
-  identities: identitySettings.prefault({}),
+  clients: clientLimits,
+  identities: identityLimits,
 });
 export type EnsembleSettings = z.infer<typeof ensembleSettings>;
 

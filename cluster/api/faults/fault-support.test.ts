@@ -29,13 +29,13 @@ describe('fault support', () => {
   });
 
   it.each([
-    [{ what: 'property', name: 'initLimit' }, 'requires a name and a value'],
-    [{ what: 'property', name: 'clientPortAddress', value: 0 }, 'cannot set clientPortAddress'],
-    [{ what: 'property', name: 'dataLogDir', value: '..' }, 'cannot set dataLogDir'],
-    [{ what: 'systemProperty', name: 'zookeeper.admin.enableServer', value: true }, 'cannot set'],
-    [{ what: 'memberId', value: '1,2' }, 'from 1 to 255'],
-    [{ what: 'serverList', value: '1,x' }, 'server ids'],
-    [{ what: 'ownAddress', value: 1 }, 'does not use a value'],
+    [{ setting: 'property', name: 'initLimit' }, 'requires a name and a value'],
+    [{ setting: 'property', name: 'clientPortAddress', value: 0 }, 'cannot set clientPortAddress'],
+    [{ setting: 'property', name: 'dataLogDir', value: '..' }, 'cannot set dataLogDir'],
+    [{ setting: 'systemProperty', name: 'zookeeper.admin.enableServer', value: true }, 'cannot set'],
+    [{ setting: 'memberId', value: '1,2' }, 'from 1 to 255'],
+    [{ setting: 'serverList', value: '1,x' }, 'server ids'],
+    [{ setting: 'ownAddress', value: 1 }, 'does not use a value'],
   ])('refuses the misconfiguration %o', (settings, reason) => {
     expect(refusal('zookeeper', { kind: 'misconfigure', ...settings })).toContain(reason);
   });

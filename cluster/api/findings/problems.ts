@@ -50,7 +50,7 @@ const problems = {
   linkSlow: { page: 'slow-link' },
   starved: { page: 'starved-member' },
   memberLagging: { page: 'lagging-member', zookeeper: 'zookeeper-overload' },
-  memberRepairing: { page: 'damaged-log' },
+  memberRepairing: { page: 'corrupt-log' },
   clockSkew: { page: 'wrong-clock' },
   removedMemberRunning: { page: 'removed-member' },
   changeUnfinished: { page: 'unfinished-change' },

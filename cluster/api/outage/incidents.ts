@@ -117,15 +117,15 @@ const incidentServer = z.object({
   /** The state in the latest evidence. */
   state: serverState,
   hasData: z.boolean(),
-  /** The state after the steps that have run since. Version 0.3 saved neither this field nor the following ones. */
-  lastState: serverState.default('unknown'),
+  /** The state after the steps that have run since. */
+  lastState: serverState,
   /** The name of its host or container. */
   name: z.string().optional(),
   /** The server's name in a sentence. */
   label: displayText.optional(),
   clientPort: z.string().optional(),
   /** The server's `dataDir` and `dataLogDir`. */
-  folders: z.array(z.string()).default([]),
+  folders: z.array(z.string()),
 });
 export type IncidentServer = z.infer<typeof incidentServer>;
 

@@ -11,8 +11,6 @@ export const rehearsalView = z.object({
   servers: z.array(z.object({ member, copy: z.string().nullable(), originalId: z.number().nullable() })),
   /** What is not reproduced. */
   differences: z.array(displayText),
-  /** A released field that is now always empty. */
-  warnings: z.array(displayText).optional(),
 });
 export type RehearsalView = z.infer<typeof rehearsalView>;
 

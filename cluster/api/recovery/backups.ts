@@ -119,10 +119,10 @@ export const importRule = z.enum([...existingRule.options, 'unchanged']);
 export type ImportRule = z.infer<typeof importRule>;
 
 /**
- * The ACL of a new znode for which the source has none. If the rule is absent or `ask`, the znode gets its parent's
+ * The ACL of a new znode for which the source has none. If the rule is absent, the znode gets its parent's
  * ACL, and the write fails before it starts if that would lock the session out.
  */
-export const newAclRule = z.enum(['open', 'parent', 'ask']);
+export const newAclRule = z.enum(['open', 'parent']);
 export type NewAclRule = z.infer<typeof newAclRule>;
 
 export const compareRequest = z.object({

@@ -25,7 +25,7 @@ export const pagesByGroup = {
     'lost-member',
   ],
   network: ['partition', 'broken-link', 'slow-link', 'wrong-clock'],
-  storage: ['full-disk', 'slow-disk', 'failing-disk', 'damaged-log', 'refused-directory', 'divergence'],
+  storage: ['full-disk', 'slow-disk', 'failing-disk', 'corrupt-log', 'refused-directory', 'divergence'],
   clients: ['overload', 'expiring-sessions'],
   backups: ['no-backup', 'older-backup', 'deleted-data'],
   zookeeperGuides: [

@@ -65,7 +65,7 @@ const productNames =
 
 /** Returns the camelCase words and the missing parameters in an English text. */
 export function valueNames(text: string): readonly string[] {
-  return text.replace(productNames, '').match(/\b[a-z]+[A-Z]\w*|\b(undefined|null|NaN)\b|rebuild\w*/g) ?? [];
+  return text.replace(productNames, '').match(/\b[a-z]+[A-Z]\w*|\b(undefined|null|NaN)\b/g) ?? [];
 }
 
 /** Returns the English words in a Chinese text. */

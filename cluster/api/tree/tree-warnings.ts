@@ -69,12 +69,6 @@ export const treeWarning = z.object({
     'lastCopies',
     /** A tree that was read from files lacks writes. It has no `paths`. */
     'incompleteTree',
-    /** Released kinds that clients may test for, and that no longer occur. */
-    'temporarilyOpen',
-    'undoRepeated',
-    'unknownTypes',
-    'typesNotExported',
-    'quotasUnknown',
   ]),
   count: z.number(),
   /** The first of the affected paths. */

@@ -100,7 +100,7 @@ export const workloadVerdict = z.object({
   unknown: z.number(),
   refused: z.number(),
   /** As in the totals of a running workload. */
-  failed: z.number().optional(),
+  failed: z.number(),
   /** Acknowledged writes that the quorum lacks and that were not overwritten or deleted, lowest zxid first. */
   lost: z.array(lostWrite).max(lostWritesListedMax),
   lostCount: z.number(),
@@ -114,8 +114,8 @@ export const workloadVerdict = z.object({
   resurrected: z.number(),
   /** Values that exist but were never written. */
   phantom: z.number(),
-  /** Those among them whose path no client wrote. Absent in the results of older versions. */
-  foreignZnodes: z.number().optional(),
+  /** Those among them whose path no client wrote. */
+  foreignZnodes: z.number(),
   /** Writes that were applied more than once. */
   duplicate: z.number(),
   /** `unknown` is never shown as `ok`. */
@@ -165,8 +165,8 @@ export const workloadView = z.object({
     acknowledged: z.number(),
     unknown: z.number(),
     refused: z.number(),
-    /** Of the refused writes, those that were not served; the rest are conflicts. Absent in older recordings. */
-    failed: z.number().optional(),
+    /** Of the refused writes, those that were not served; the rest are conflicts. */
+    failed: z.number(),
     reads: z.number(),
   }),
   /** The connection string that the clients use. */

@@ -9,9 +9,10 @@ import { quoteArgument } from '#control/console-server/invocation.ts';
 import { schemaText } from '#drills/guide/drill-schema.ts';
 import { apiErrorText } from '#drills/localize.ts';
 import { buildDrillBriefing, summarizeDrills } from '#drills/service/briefing.ts';
-import { readDrillFile } from '#drills/service/catalogue.ts';
+import { readDrillFile, readDrillText } from '#drills/service/catalogue.ts';
 import { missingSoftwareError } from '#drills/service/drill-instance.ts';
 import { formatDrillProblem } from '#drills/validation/problem.ts';
+import { renamesInDrill } from '#drills/validation/read-drill.ts';
 import { causesMessages } from '#i18n/messages/causes.en.ts';
 import { type EngineOptions, withEngineOptions, zookeeperSource } from '../ensemble/engine-options.ts';
 import { drillCatalogue, drillHistory, instanceContext } from '../shared/instance-context.ts';
@@ -181,10 +182,18 @@ function validate(files: readonly string[], options: FormatOptions): void {
     const drill = readDrillFile(file);
     return drill.ok ? [] : drill.error;
   });
-  if (problems.length > 0) reportFailure(invalidDrillFailure(problems), formatOf(options));
-  else
-    printResult(formatOf(options), {
-      human: files.length === 1 ? `${files[0]} is valid.` : `All ${files.length} files are valid.`,
-      json: { files },
-    });
+  if (problems.length > 0) return reportFailure(invalidDrillFailure(problems), formatOf(options));
+  const renamed = files.flatMap((file) => {
+    const text = readDrillText(file);
+    return text.ok ? renamesInDrill(text.value, file) : [];
+  });
+  const verdict = files.length === 1 ? `${files[0]} is valid.` : `All ${files.length} files are valid.`;
+  const advice =
+    'These names still work in a file without `format: 2`. JSON output and the manual use the new ones:';
+  printResult(formatOf(options), {
+    human: [verdict, ...(renamed.length === 0 ? [] : [advice]), ...renamed.map(formatDrillProblem)].join(
+      '\n',
+    ),
+    json: { files, renamed },
+  });
 }

@@ -1,5 +1,5 @@
 /** Formats the debrief of a run for the terminal. */
-import { type DrillReport, engineOf, headlineOf, type PastRun } from '#api/drills/drill-report.ts';
+import { type DrillReport, headlineOf, type PastRun } from '#api/drills/drill-report.ts';
 import { type LocalText, textIn } from '#api/drills/drills.ts';
 import { otherProblems } from '#drills/report/advice.ts';
 import { actionLine, reportEvents } from '#drills/report/events.ts';
@@ -29,13 +29,13 @@ function takeawayLines({ title, lead, excerpt, detail }: Takeaway): readonly Lin
 
 /** Formats the cause and the decisive clue of a run whose verification is in progress. */
 export function provisionalDebrief(report: DrillReport, language: Language): string {
-  const takeaways = incidentTakeaways(report, { language, labels: labelsIn(language, engineOf(report)) });
+  const takeaways = incidentTakeaways(report, { language, labels: labelsIn(language, report.engine) });
   return paragraphs([hangingLines(takeaways.flatMap(takeawayLines))]);
 }
 
 /** The verdicts, the takeaways and the result. It is kept short, so that its start stays on the screen. */
 export function debriefSummary(report: DrillReport, earlier: readonly PastRun[], language: Language): string {
-  const labels = labelsIn(language, engineOf(report));
+  const labels = labelsIn(language, report.engine);
   const takeaways = takeawaysOf(report, { language, labels });
   const labelled = [
     ...takeaways.flatMap(takeawayLines),
@@ -64,7 +64,7 @@ export function debriefSummary(report: DrillReport, earlier: readonly PastRun[],
 
 /** The summary, followed by the points, the actions, the solutions, all evidence and the timeline. */
 export function fullDebrief(report: DrillReport, earlier: readonly PastRun[], language: Language): string {
-  const labels = labelsIn(language, engineOf(report));
+  const labels = labelsIn(language, report.engine);
   const { actions, drill } = report;
   const translate = (text: LocalText) => textIn(text, language);
   const bulleted = (text: LocalText): Line => ['-', translate(text)];
@@ -97,7 +97,7 @@ export function fullDebrief(report: DrillReport, earlier: readonly PastRun[], la
     [debriefSummary(report, earlier, language)],
     scoreLines(report, { language, labels }),
     ...sections.map(([title, lines]) => (lines.length === 0 ? [] : [`${title}:`, ...hangingLines(lines)])),
-    report.commands?.length ? [labels.includesCommands] : [],
+    report.commands.length ? [labels.includesCommands] : [],
     [labels.repeatRun, `  ${repeatCommand(report)}`],
   ]);
 }

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { PastRun } from '#api/drills/drill-report.ts';
-import { currentFormula, engineOf, headlineOf, isPracticeRun } from '#api/drills/drill-report.ts';
+import { currentFormula, headlineOf, isPracticeRun } from '#api/drills/drill-report.ts';
 import { defaultEngine } from '#api/engine/engines.ts';
 import { escapeControls } from '#base/command-text.ts';
 import { renderHtmlReport } from '#drills/report/html-report.ts';
@@ -85,12 +85,12 @@ function historyText(runs: readonly PastRun[], drill: string | undefined): strin
     return `No runs of ${drill} are recorded. See \`muster drill list\`.`;
   if (runs.length === 0) return 'No drills have been run. Start with `muster drill run D01`.';
   const isEarlier = ({ formula }: PastRun) => formula < currentFormula;
-  const showsEngine = runs.some((run) => engineOf(run) !== defaultEngine);
+  const showsEngine = runs.some((run) => run.engine !== defaultEngine);
   const rows = runs.map((run) => [
     run.run.startsWith(run.drill) ? run.run : `${run.run} (${run.drill})`,
     formatUtcDate(run.startedAtMs),
     run.autopilot ? `${run.operator} + autopilot`.replace('person + ', '') : run.operator,
-    ...(showsEngine ? [engineOf(run)] : []),
+    ...(showsEngine ? [run.engine] : []),
     run.assisted ? 'assisted' : modeLabel(run.unassisted),
     headlineOf(run) === 'recoveredUnsafely' ? 'unsafe' : run.result,
     run.result === 'aborted' ? '-' : `${run.total}${isEarlier(run) ? ' (1)' : ''}`,
@@ -147,7 +147,7 @@ async function report(
         : renderers[format](stored, runs, language);
     process.stdout.write(escapeControls(text));
     // The other formats have this notice in their text.
-    if (format === 'json' && stored?.commands?.length && process.stderr.isTTY)
+    if (format === 'json' && stored?.commands.length && process.stderr.isTTY)
       printError(reportLabels[language].includesCommands);
     return;
   }

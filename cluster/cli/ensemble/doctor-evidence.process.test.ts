@@ -14,7 +14,7 @@ afterAll(() => home.cleanUp());
 
 it('diagnoses standard input without an ensemble, and exits with 1', async () => {
   const { 'zk-2': log = '' } = await outageLogs('corruptLog-checksum-3.6.4');
-  const { code, stdout } = await home.run(['doctor', '--from', '-'], Buffer.from(log));
+  const { code, stdout } = await home.run(['diagnose', '-'], Buffer.from(log));
   expect(code).toBe(1);
   expect(String(stdout)).toMatch(
     /^Cause: Corrupt transaction log\n[\s\S]*stdin:\d+: java.io.IOException: CRC check failed/,
@@ -23,9 +23,8 @@ it('diagnoses standard input without an ensemble, and exits with 1', async () =>
 
 it('prints history as JSON, and exits with 0', async () => {
   const { code, stdout } = await home.run([
-    'doctor',
+    'diagnose',
     '--json',
-    '--from',
     fixturePath('missingMyid-resolved-3.7.2.tar.gz'),
   ]);
   expect(code).toBe(0);
@@ -36,14 +35,7 @@ it('prints history as JSON, and exits with 0', async () => {
 
 it('writes a report without host names, and never over an existing file', async () => {
   const report = join(home.folder, 'report.md');
-  const args = [
-    'doctor',
-    '--report',
-    report,
-    '--replace-hosts',
-    '--from',
-    fixturePath('missingMyid-3.7.2.tar.gz'),
-  ];
+  const args = ['diagnose', '--report', report, '--replace-hosts', fixturePath('missingMyid-3.7.2.tar.gz')];
   await home.run(args);
   const text = readFileSync(report, 'utf8');
   expect(text).toContain('myid file is missing');
@@ -52,7 +44,7 @@ it('writes a report without host names, and never over an existing file', async 
 });
 
 it('reports a missing path as a usage error', async () => {
-  const { code, stderr } = await home.run(['doctor', '--from', join(home.folder, 'absent')]);
+  const { code, stderr } = await home.run(['diagnose', join(home.folder, 'absent')]);
   expect([code, String(stderr)]).toEqual([2, expect.stringContaining('Check the path')]);
 });
 

@@ -26,11 +26,10 @@ import { printFindings, remoteFindings } from './doctor-findings.ts';
 import { pagesForErrors, printRunbook, saveRoutineScript } from './runbook-pages.ts';
 
 const help = `
-Without a page, lists findings by severity; the exit code is 1 if there is a problem.
+Without servers, lists findings by severity; the exit code is 1 if there is a problem.
 With servers, it reads their files, says whether each is safe to restart, and lists the risks. It changes no file
 and runs no start script. After a change, it starts an empty trial server on the host for a few seconds, unless you
 pass --no-trial. The exit code is 0 only if every server is safe to restart.
-With --from, it is the same as "muster diagnose". With a page, it is the same as "muster runbook".
 
 Examples:
   $ muster doctor
@@ -61,21 +60,27 @@ Examples:
   $ muster runbook zookeeper-routine --script zk-routine.sh
   $ muster runbook pages older than the last zxid`;
 
-interface DoctorOptions
-  extends TargetOptions,
-    ReportOptions,
-    PlanChoices,
-    Pick<SourceOptions, 'sudo' | 'yes'> {
-  readonly from?: readonly string[];
-  readonly all?: true;
+interface DoctorOptions extends TargetOptions, Pick<SourceOptions, 'sudo' | 'yes'> {
   readonly hosts?: true;
   readonly trial?: boolean;
 }
 
-const planOptions = () => [
-  new Option('--all', 'show all evidence, and the commands of the plan'),
+interface DiagnoseOptions
+  extends TargetOptions,
+    ReportOptions,
+    PlanChoices,
+    Pick<SourceOptions, 'sudo' | 'yes'> {
+  readonly all?: true;
+}
+
+const hostOptions = () => [
   new Option('--sudo', 'with ssh:// or local://: collect as root'),
   new Option('--yes', 'create a temporary container or pod to reach a volume without asking'),
+];
+
+const planOptions = () => [
+  new Option('--all', 'show all evidence, and the commands of the plan'),
+  ...hostOptions(),
   new Option('--deployment <name>', 'the distribution or image, instead of the recognized one').choices(
     deploymentNames,
   ),
@@ -129,26 +134,17 @@ function parseRanges(text: string) {
 export function addDoctorCommands(program: Command): void {
   const doctor = withTargetOptions(program.command('doctor'))
     .description('list the problems of a running ensemble, or check it before a restart')
-    .argument('[page]', 'a server such as ssh://HOST, a runbook page, or "pages" to list them')
-    .argument('[words...]', 'further servers; after "pages": words or a log line to search for')
+    .argument('[servers...]', 'servers to check before a restart, such as ssh://HOST')
     .option('--hosts', 'with --connection: check whether its saved hosts are safe to restart')
     .option('--no-trial', 'with servers: only read, and start no trial server')
-    .addOption(
-      new Option(
-        '--from <paths...>',
-        'files, folders or archives to diagnose; - for standard input',
-      ).conflicts('data'),
-    )
-    .option('--report <file>', 'with --from: also write a new .html or Markdown file, without secrets')
-    .option('--replace-hosts', 'with --report: replace host names and addresses')
     .addHelpText('after', help)
-    .action(async (page: string | undefined, words: readonly string[], options: DoctorOptions) => {
-      const named = page === undefined ? [] : [page, ...words];
-      if (!options.hosts && (page === 'pages' || !named.some(isHostSource)))
-        return runDoctor(page, words, options);
-      const printed = await checkServers(named, options);
+    .action(async (servers: readonly string[], options: DoctorOptions) => {
+      if (servers.length === 0 && !options.hosts && !options.sudo && !options.yes)
+        return printFindings(options);
+      const printed = await checkServers(servers, options);
       if (!printed.ok) reportFailure(printed.error, formatOf(options));
     });
+  for (const option of hostOptions()) doctor.addOption(option);
   const diagnose = program
     .command('diagnose')
     .description('name the cause of a ZooKeeper outage, and its fix')
@@ -161,11 +157,8 @@ export function addDoctorCommands(program: Command): void {
     .option('--replace-hosts', 'with --report: replace host names and addresses')
     .option('--json', 'print one JSON object instead of text')
     .addHelpText('after', diagnoseHelp)
-    .action((from: readonly string[], options: DoctorOptions) =>
-      runDoctor(undefined, [], { ...options, from }),
-    );
+    .action(runDiagnose);
   for (const option of planOptions()) diagnose.addOption(option);
-  for (const option of planOptions()) doctor.addOption(option.hideHelp(option.long !== '--sudo'));
   program
     .command('runbook')
     .description('list, search or show the runbook pages')
@@ -186,16 +179,12 @@ async function checkServers(
   named: readonly string[],
   options: DoctorOptions,
 ): Promise<Result<null, CliFailure>> {
-  const unused = [
-    ...planOptions(),
-    ...['--from', '--report', '--replace-hosts'].map((flag) => new Option(flag)),
-  ].find((option) => !['--sudo', '--yes'].includes(option.flags) && option.attributeName() in options);
-  if (unused !== undefined)
+  const other = named.find((name) => !isHostSource(name));
+  if (other !== undefined)
+    return fail(usageFailure(`"${other}" is not a server.`, 'Name each as in `muster doctor ssh://zk-1`.'));
+  if (named.length === 0 && !options.hosts)
     return fail(
-      usageFailure(
-        `${unused.long} does not apply to a check of servers.`,
-        'Omit it, or use `muster diagnose`.',
-      ),
+      usageFailure('--sudo and --yes need servers.', 'Name them, as in `muster doctor ssh://zk-1`.'),
     );
   if (named.length === 0 && options.connection === undefined)
     return fail(
@@ -209,33 +198,11 @@ async function checkServers(
   return sources.ok ? (await import('./doctor-hosts.ts')).printRestartCheck(sources.value, options) : sources;
 }
 
-async function runDoctor(
-  page: string | undefined,
-  words: readonly string[],
-  options: DoctorOptions,
-): Promise<void> {
-  const { from, connection, report, replaceHosts } = options;
-  if ((report !== undefined && from === undefined) || (replaceHosts && report === undefined))
+async function runDiagnose(from: readonly string[], options: DiagnoseOptions): Promise<void> {
+  const { connection, report, replaceHosts } = options;
+  if (replaceHosts && report === undefined)
     return reportFailure(
-      usageFailure(
-        report === undefined ? '--replace-hosts needs --report.' : '--report needs --from.',
-        'Add the missing option.',
-      ),
-      formatOf(options),
-    );
-  const planOption = planOptions().find(
-    (option) => option.long !== '--confirm' && option.attributeName() in options,
-  );
-  if (from === undefined && planOption !== undefined)
-    return reportFailure(
-      usageFailure(`${planOption.long} needs --from.`, 'Add the missing option.'),
-      formatOf(options),
-    );
-  if (from === undefined)
-    return page === undefined ? printFindings(options) : printRunbook(page, words, formatOf(options));
-  if (page !== undefined)
-    return reportFailure(
-      usageFailure('A page cannot be combined with --from.', 'Put all paths after --from.'),
+      usageFailure('--replace-hosts needs --report.', 'Add the missing option.'),
       formatOf(options),
     );
   if (connection !== undefined && from.length > 0)
@@ -267,7 +234,7 @@ async function savedHosts(connection: string | undefined): Promise<Result<readon
 async function diagnoseInput(
   paths: readonly string[],
   remote: RemoteStatus | null,
-  options: DoctorOptions,
+  options: DiagnoseOptions,
 ): Promise<Result<HostsDiagnosis, CliFailure>> {
   const { prepareDiagnosis } = await import('./doctor-evidence.ts');
   const [sources, files] = [paths.filter(isHostSource), paths.filter((path) => !isHostSource(path))];
@@ -284,7 +251,7 @@ async function diagnoseInput(
 async function printDiagnosis(
   paths: readonly string[],
   remote: RemoteStatus | null,
-  options: DoctorOptions,
+  options: DiagnoseOptions,
 ): Promise<Result<null, CliFailure>> {
   const { saveReport } = await import('./doctor-evidence.ts');
   const { diagnosisText } = await import('./diagnosis-text.ts');

@@ -140,7 +140,7 @@ it.each([
 it('has the fixes of the diagnosis, and suggests a page only if it quotes the error', () => {
   expect(search('nofile')[0]?.page.name).toBe('zookeeper-launch-failed');
   const suggested = (error: string) => suggestPages(runbook, [error]).map(({ name }) => name);
-  expect(suggested('ERROR log.1 has invalid magic number')).toEqual(['zookeeper-damaged-log']);
+  expect(suggested('ERROR log.1 has invalid magic number')).toEqual(['zookeeper-corrupt-log']);
   for (const weak of [
     'ERROR The keytab is stale',
     'Unreasonable length = 7',

@@ -33,12 +33,7 @@ export function addFaultCommands(program: Command): void {
     .argument('[id]', 'fault id from `muster fault list`')
     .addHelpText('after', '\nExit code 1 if an undo or a check fails.\n\nExample:\n  $ muster fault heal f2')
     .action((id: string | undefined, options: InstanceOptions) => heal(id ?? null, options));
-  withInstanceOptions(program.command('heal', { hidden: true }))
-    .description('undo all injected faults and verify the ensemble')
-    .addHelpText('after', '\nExample:\n  $ muster fault heal')
-    .action((options: InstanceOptions) => heal(null, options));
   addRepair(command.command('repair'));
-  addRepair(program.command('repair', { hidden: true }));
 }
 
 function addList(command: Command): void {

@@ -8,6 +8,8 @@ const verdict: WorkloadVerdict = {
   refused: 0,
   resurrected: 0,
   phantom: 0,
+  foreignZnodes: 0,
+  failed: 0,
   duplicate: 0,
   lost: [],
   lostCount: 0,

@@ -84,7 +84,7 @@ function applicationLines(view: ApplicationView): readonly string[] {
 export function statusText(view: WorkloadView): string {
   const { state, problem, request, totals, seconds, servers, historyFile } = view;
   if (request === null) return 'No workload has run on this instance. Start one: muster workload start';
-  const { acknowledged, unknown, refused, failed = 0, reads } = totals;
+  const { acknowledged, unknown, refused, failed, reads } = totals;
   const { profile, clients, operationsPerSecond } = request;
   const title = state === 'off' ? 'Stopped' : `${state[0]?.toUpperCase()}${state.slice(1)}`;
   return [

@@ -64,10 +64,10 @@ export function addLogCommand(program: Command): void {
       20,
     )
     .option('--path <path>', 'only entries for this znode')
-    .option('--below, --recursive', 'include the descendants of --path')
+    .option('--recursive', 'include the descendants of --path')
     .option('--session <id>', 'only entries from this session', parseSession)
     .option('--epoch, --term <term>', 'only entries of this term, ballot or epoch', parsePositiveInteger)
-    .option('--refused, --rejected', 'only rejected writes whose result is still retained')
+    .option('--rejected', 'only rejected writes whose result is still retained')
     .addOption(
       new Option('--operation <name>', 'only entries with this operation').choices(logOperation.options),
     )

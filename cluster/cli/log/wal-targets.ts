@@ -103,7 +103,7 @@ export async function selectTargets(
   const opened = readOffline(options);
   if (!opened.ok) return opened;
   const { path, record, live, release } = opened.value;
-  const engine = record.engine ?? defaultEngine;
+  const engine = record.engine;
   const targets = record.members
     .filter(({ id }) => member === null || id === member)
     .map((found) => ({ member: found.id, ...directoriesOf[engine](path, found, when), live }));

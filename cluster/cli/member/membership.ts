@@ -62,10 +62,7 @@ export function addChangeCommands(program: Command): void {
   changeCommand(member, 'continue')
     .description('resume a failed or interrupted membership change')
     .action((options: ChangeOptions) => run(null, options));
-  changeCommand(member, 'abort')
-    .alias('abandon')
-    .description('abort a membership change at its current step')
-    .action(abort);
+  changeCommand(member, 'abort').description('abort a membership change at its current step').action(abort);
 }
 
 const changesHelp = `

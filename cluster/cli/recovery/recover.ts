@@ -181,7 +181,7 @@ async function recover(options: RecoverOptions): Promise<void> {
         if (!stopped.ok) return fail({ exit: exitCodes.refused, ...stopped.error });
         // Without --data, the suggested `muster up` would start the default engine.
         const { path, record } = folder.value;
-        const isDefault = (record.engine ?? defaultEngine) === defaultEngine;
+        const isDefault = record.engine === defaultEngine;
         return await recoverWith(
           offlineBackend(folder.value),
           isDefault ? options : { ...options, data: path },
@@ -218,7 +218,7 @@ function offlineBackend(folder: OfflineFolder): RecoveryBackend {
   const { path, record } = folder;
   return {
     isUp: false,
-    engine: async () => ok(record.engine ?? defaultEngine),
+    engine: async () => ok(record.engine),
     recoverServers: (survivor, plan) => recoverStoppedServers(folder, { survivor, plan }),
     scan: async () => ok(await scanServers(path, record)),
     preview: async (survivor) =>

@@ -8,8 +8,10 @@ import { z } from 'zod';
 import { lastTransaction } from '#api/history/log-ranges.ts';
 import { replaceFile } from '#engine/runtime/durable-file.ts';
 import { supervisorMessages } from '#i18n/messages/supervisor.en.ts';
+import { bootRecordKind } from '#migrations/data-folder.ts';
 import { keepInvalidFile, warnAboutFile } from './file-warnings.ts';
 import { readJson } from './read-json.ts';
+import { storedText } from './write-json.ts';
 
 /** The highest commit index that a member reported, with the index and decimal zxid of its last applied entry. */
 const reportedCommit = z.object({ commit: z.number(), applied: z.number(), zxid: z.string() });
@@ -25,6 +27,7 @@ const bootRecord = z.object({
   seenZxid: z.number().optional(),
 });
 type BootRecord = z.infer<typeof bootRecord>;
+const bootFile = { ...bootRecordKind, schema: bootRecord };
 
 /** Best effort: without the record, an outdated copy goes undetected. */
 export function saveBootRecord(file: string, report: BootRecord & Partial<ReportedCommit>): void {
@@ -34,11 +37,11 @@ export function saveBootRecord(file: string, report: BootRecord & Partial<Report
   const committed = (reported?.commit ?? 0) > (stored?.commit ?? 0) ? reported : stored;
   const seenZxid = lastTransaction([seenBefore, Number(reported?.zxid ?? 0)]);
   try {
-    const previous = readJson(file, bootRecord);
-    if (!previous.ok) keepInvalidFile(file, previous.error.what);
-    replaceFile(file, JSON.stringify({ incarnation, life, committed, seenZxid }));
+    const previous = readJson(file, bootFile);
+    if (!previous.ok) keepInvalidFile(file, previous.error);
+    replaceFile(file, storedText(bootFile, { incarnation, life, committed, seenZxid }));
   } catch {
-    // A full or read-only disk must not stop the member here.
+    // A full or read-only disk, or a file that `readBootRecord` has reported, must not stop the member here.
   }
 }
 
@@ -58,7 +61,7 @@ export function recordedZxid(file: string, incarnation: number): number {
 }
 
 export function readBootRecord(file: string, incarnation: string): BootRecord | null {
-  const read = readJson(file, bootRecord);
+  const read = readJson(file, bootFile);
   if (!read.ok) warnAboutFile(supervisorMessages.bootRecordUnreadable({ reason: read.error.what }));
   return read.ok && read.value?.incarnation === incarnation ? read.value : null;
 }

@@ -21,11 +21,11 @@ import { fail, ok, type Result } from '#base/result.ts';
 import { syncFolder } from '#engine/runtime/durable-file.ts';
 import { errorText } from '#i18n/error.ts';
 import { supervisorErrors } from '#i18n/messages/supervisor.en.ts';
-import { type EnsembleRecord, readEnsembleFile, type UnreadableRecord } from './ensemble-file.ts';
+import { type EnsembleRecord, readEnsembleFile, writeEnsembleFile } from './ensemble-file.ts';
 import type { StartError } from './failures.ts';
 import { type FolderLock, type LockHolder, lockFileName, lockFolder } from './folder-lock.ts';
 import { makeFolder } from './make-folder.ts';
-import { writeJson } from './write-json.ts';
+import type { UnreadableFile } from './read-json.ts';
 
 export interface DataFolder {
   readonly path: string;
@@ -69,7 +69,7 @@ export function lockDataFolder(path: string): Result<FolderLock, StartError> {
 }
 
 export function saveRecord(path: string, record: EnsembleRecord): Result<null, StartError> {
-  return tryWrite(path, () => writeJson(join(path, recordFileName), record));
+  return tryWrite(path, () => writeEnsembleFile(join(path, recordFileName), record));
 }
 
 /**
@@ -84,7 +84,7 @@ export function saveRecordWithDirectories(path: string, record: EnsembleRecord):
       if (existsSync(folder)) syncFolder(folder);
     }
     syncFolder(members);
-    writeJson(join(path, recordFileName), record);
+    writeEnsembleFile(join(path, recordFileName), record);
   });
 }
 
@@ -212,7 +212,7 @@ function unrelatedFolder(folder: string, names: readonly string[]): StartError {
   );
 }
 
-function unreadableFolder(folder: string, { kind, problem }: UnreadableRecord): StartError {
+function unreadableFolder(folder: string, { kind, problem }: UnreadableFile): StartError {
   if (kind === 'olderFormat') {
     return supervisorErrors.olderFolder({ file: join(folder, recordFileName), problem }, { folder, problem });
   }

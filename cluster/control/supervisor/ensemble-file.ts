@@ -1,6 +1,5 @@
 /** The format of `ensemble.json`: configuration, members and any membership change in progress. */
 
-import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 import { engineName } from '#api/engine/engine-schemas.ts';
 import { autopilotPolicy } from '#api/ensemble/autopilot.ts';
@@ -8,14 +7,14 @@ import { announcedAddress, ensembleChange, memberEndpoints } from '#api/ensemble
 import { membershipStatus } from '#api/ensemble/membership.ts';
 import { ensembleSettings } from '#api/ensemble/settings.ts';
 import { member } from '#api/member-id.ts';
-import { localizeProblem } from '#api/validation.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { memberTiming } from '#engine/member/protocol/member-messages.ts';
 import { id48 } from '#engine/member/protocol/member-operations.ts';
-import { restoreMessages } from '#i18n/envelope.ts';
-import { errorText } from '#i18n/error.ts';
-import type { DisplayText } from '#i18n/message.ts';
+import { serverMessages } from '#i18n/messages/server.en.ts';
 import { supervisorMessages } from '#i18n/messages/supervisor.en.ts';
+import { ensembleKind } from '#migrations/data-folder.ts';
+import { readJson, type UnreadableFile } from './read-json.ts';
+import { writeJson } from './write-json.ts';
 
 const port = z.number().int().min(1).max(65_535);
 
@@ -23,8 +22,8 @@ const memberRecord = z.object({
   id: member,
   clientPort: port,
   peerPort: port,
-  /** 0 means not yet allocated, as in files of older versions. */
-  adminPort: z.number().int().min(0).max(65_535).default(0),
+  /** 0 means not yet allocated. */
+  adminPort: z.number().int().min(0).max(65_535),
   announced: announcedAddress.optional(),
   /** The expected incarnation, generated before the data directory is created. */
   incarnation: id48,
@@ -55,20 +54,18 @@ const changeRecord = ensembleChange.extend({
   newIncarnation: id48.nullable(),
   promote: z.boolean(),
   /** The new member's required ports; null picks free ones. */
-  endpoints: memberEndpoints.nullable().default(null),
+  endpoints: memberEndpoints.nullable(),
 });
 export type ChangeRecord = z.infer<typeof changeRecord>;
 
 const ensembleRecord = z.object({
-  format: z.literal(2),
   /**
    * `creating` until all initial data directories exist. Nothing is acknowledged before then, so an
    * interrupted bootstrap can start over.
    */
   state: z.enum(['creating', 'created']),
   name: z.string().min(1),
-  /** Absent means Raft. */
-  engine: engineName.optional(),
+  engine: engineName,
   clusterId: id48,
   /** The shared secret for peer authentication. Only the owner can read this file. */
   secret: z.string().regex(/^[0-9a-f]{64}$/),
@@ -81,10 +78,10 @@ const ensembleRecord = z.object({
    * The term of the last forced recovery, or 0. Clients may have seen its zxids, so a rebuild must start in a
    * later term.
    */
-  recoveredTerm: z.number().int().nonnegative().default(0),
+  recoveredTerm: z.number().int().nonnegative(),
   change: changeRecord.nullable(),
   /** The enabled policies. */
-  autopilot: z.array(autopilotPolicy).default([]),
+  autopilot: z.array(autopilotPolicy),
   /** The `readOnlyWhenFull` policy changed a setting and must revert it when space is freed. */
   readOnlyUntilRoom: z.boolean().optional(),
   /** The ensemble holds a copy of another cluster's data, whose protected znodes need a login. */
@@ -92,28 +89,15 @@ const ensembleRecord = z.object({
 });
 export type EnsembleRecord = z.infer<typeof ensembleRecord>;
 
-/** `olderFormat` predates storing the membership in the log. */
-export interface UnreadableRecord {
-  readonly kind: 'damaged' | 'olderFormat' | 'newerFormat';
-  readonly problem: DisplayText;
+export function readEnsembleFile(path: string): Result<EnsembleRecord, UnreadableFile> {
+  const read = readJson(path, { ...ensembleKind, schema: ensembleRecord });
+  if (!read.ok) return read;
+  if (read.value !== null) return ok(read.value);
+  const problem = supervisorMessages.missingFile;
+  return fail({ kind: 'io', problem, what: serverMessages.unreadableFile({ file: path, problem }) });
 }
 
-export function readEnsembleFile(path: string): Result<EnsembleRecord, UnreadableRecord> {
-  try {
-    const content: unknown = restoreMessages(JSON.parse(readFileSync(path, 'utf8')));
-    const header = z.object({ format: z.number() }).safeParse(content);
-    if (header.success && header.data.format !== 2) {
-      const kind = header.data.format < 2 ? 'olderFormat' : 'newerFormat';
-      return fail({
-        kind,
-        problem: supervisorMessages.unsupportedFormat({ format: header.data.format }),
-      });
-    }
-    const parsed = ensembleRecord.safeParse(content);
-    return parsed.success
-      ? ok(parsed.data)
-      : fail({ kind: 'damaged', problem: localizeProblem(parsed.error) });
-  } catch (failure) {
-    return fail({ kind: 'damaged', problem: errorText(failure) });
-  }
+/** Throws on I/O errors. */
+export function writeEnsembleFile(path: string, record: EnsembleRecord): void {
+  writeJson(path, ensembleKind, record);
 }

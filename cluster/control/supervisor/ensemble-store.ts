@@ -1,5 +1,5 @@
 /** Caches `ensemble.json`. An update becomes visible only after it is durable. */
-import { defaultEngine, type EngineName } from '#api/engine/engines.ts';
+import type { EngineName } from '#api/engine/engines.ts';
 import { ok, type Result } from '#base/result.ts';
 import { saveRecord, saveRecordWithDirectories } from './data-folder.ts';
 import type { EnsembleRecord, MemberRecord } from './ensemble-file.ts';
@@ -20,7 +20,7 @@ export class EnsembleStore {
   }
 
   get engine(): EngineName {
-    return this.#record.engine ?? defaultEngine;
+    return this.#record.engine;
   }
 
   member(id: number): MemberRecord | null {

@@ -45,7 +45,7 @@ export function selectEngine(
   { path, record }: DataFolder,
   options: RequestedEnsemble,
 ): Result<EngineName, StartError> {
-  const stored = record === null ? null : (record.engine ?? defaultEngine);
+  const stored = record === null ? null : record.engine;
   const engine = options.engine ?? stored ?? defaultEngine;
   if (stored !== null && stored !== engine)
     return fail(zookeeperErrors.engineDiffers({ folder: path, stored, requested: engine }));
@@ -137,7 +137,6 @@ export function newRecord(
 ): EnsembleRecord {
   const count = options.members ?? defaultMembers;
   return {
-    format: 2,
     state: 'creating',
     name: options.name ?? 'muster',
     engine: options.engine ?? defaultEngine,

@@ -38,9 +38,8 @@ export function presenceOf({ pid, start }: ProcessIdentity): Presence {
   const current = processStart(pid);
   if (current === null) return 'gone';
   if (current === unknownStart || start === unknownStart) return 'unsure';
-  // Earlier versions recorded the start in the caller's time zone and locale.
-  if (current.startsWith(utcPrefix) && !start.startsWith(utcPrefix))
-    return psStart(pid, process.env) === start ? 'running' : 'gone';
+  // Times in different forms cannot be compared.
+  if (current.startsWith(utcPrefix) !== start.startsWith(utcPrefix)) return 'unsure';
   return current === start ? 'running' : 'gone';
 }
 

@@ -92,8 +92,8 @@ describe('assessing an operator command', () => {
   });
 
   it('flags a forced recovery after intact directories were archived', () => {
-    const onBothFollowers = (act: string) =>
-      [2, 3].map((member) => recordedAction('directory.modify', { member, act }));
+    const onBothFollowers = (operation: string) =>
+      [2, 3].map((member) => recordedAction('directory.modify', { member, operation }));
     const force = executed('recovery.run', { plan: 'p' });
     expect(unsafeKinds(force, observationWith({ actions: onBothFollowers('archive') }))).toEqual([
       'forcedWithQuorum',

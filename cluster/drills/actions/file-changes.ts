@@ -64,7 +64,7 @@ export function commandsOfFileChange(change: FileChange): readonly Command[] {
 function removals({ member, before, after, isDown, hasCopy }: FileChange): readonly Command[] {
   const removed = before.database.filter((name) => !after.database.includes(name));
   const moveAside = (path: string) => ({ command: 'serverFile.moveAside', input: { member, path } });
-  const remove = (act: string) => ({ command: 'directory.modify', input: { member, act } });
+  const remove = (operation: string) => ({ command: 'directory.modify', input: { member, operation } });
   if (removed.length === 0) return [];
   if (removed.length === before.database.length)
     return [hasData(before) && !removed.every(hasCopy) ? remove('delete') : moveAside(databasePath)];

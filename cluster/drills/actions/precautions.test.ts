@@ -101,7 +101,10 @@ it('deducts 30 points from a pass, and opens the debrief with what was at risk',
   expect(takeaways.at(-1)?.lead).toMatch(/^Save the last copy/);
 });
 
-const onDirectory = (act: string) => ({ ...action('directory.modify', 3), input: { member: 3, act } });
+const onDirectory = (operation: string) => ({
+  ...action('directory.modify', 3),
+  input: { member: 3, operation },
+});
 const edit = action('serverFile.write', 3);
 
 it.each<[string, OperatorAction, string, number[], boolean]>([

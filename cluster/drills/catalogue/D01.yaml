@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D01
 title: { en: Checkout stalled briefly, zh: 结账服务短暂卡顿 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D02
 title: { en: One host offline, zh: 一台主机离线 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D03
 title: { en: Config change not yet in effect, zh: 配置变更尚未生效 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D04
 title: { en: Connection errors at one site, zh: 单个机房连接报错 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D05
 title: { en: Deployments hanging, zh: 部署任务卡住 }
 lesson:

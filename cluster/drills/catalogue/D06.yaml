@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D06
 title: { en: Timestamps in the future, zh: 记录中出现未来时间戳 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D07
 title: { en: 'Payments failing, reads OK', zh: 支付失败，查询正常 }
 lesson:

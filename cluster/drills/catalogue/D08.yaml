@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D08
 title: { en: Jobs delayed by high latency, zh: 延迟升高，作业积压 }
 lesson:

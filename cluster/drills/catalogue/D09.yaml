@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D09
 title: { en: Repeated elections, zh: 反复发生选举 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D10
 title: { en: Lock requests timing out, zh: 加锁请求超时 }
 lesson:

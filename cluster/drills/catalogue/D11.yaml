@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D11
 title: { en: Devices going offline, zh: 设备掉线 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D12
 title: { en: 'Failover stuck, health checks pass', zh: 切换失败，健康检查正常 }
 lesson:

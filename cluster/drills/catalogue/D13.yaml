@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D13
 title: { en: Member down after patching, zh: 打补丁后成员无法启动 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D14
 title: { en: Outage during member replacement, zh: 替换成员期间服务中断 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D15
 title: { en: Player logins timing out, zh: 玩家登录超时 }
 lesson:

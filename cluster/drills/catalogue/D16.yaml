@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D16
 title: { en: Customers charged different prices, zh: 同一商品结算价格不同 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D17
 title: { en: Payments offline after server move, zh: 机房搬迁后支付未恢复 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D18
 title: { en: All members unreachable, zh: 所有成员均无法访问 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D19
 title: { en: Device reporting down fleet-wide, zh: 所有设备无法上报 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D20
 title: { en: Some clients slow to connect, zh: 部分客户端连接缓慢 }
 lesson:

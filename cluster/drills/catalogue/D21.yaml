@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D21
 title: { en: Services failing at startup, zh: 服务启动即失败 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D22
 title: { en: Ledger offline after power outage, zh: 断电后账务服务未恢复 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D23
 title: { en: Robot fleet halted, zh: 机器人全部停止运行 }
 lesson:

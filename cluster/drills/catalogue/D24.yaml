@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: D24
 title: { en: Registry down after regional outage, zh: 区域停电后注册中心不可用 }
 lesson:

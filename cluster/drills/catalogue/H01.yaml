@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: H01
 title: { en: HDFS writes hanging, zh: HDFS 写入卡住 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: K01
 title: { en: Kafka administration hanging, zh: Kafka 管理操作卡住 }
 lesson:

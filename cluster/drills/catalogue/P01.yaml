@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: P01
 title: { en: Writes stopped after a network change, zh: 网络变更后写入停止 }
 lesson:

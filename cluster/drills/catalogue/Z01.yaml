@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z01
 title: { en: Server down after a host reboot, zh: 主机重启后服务器未恢复 }
 lesson:

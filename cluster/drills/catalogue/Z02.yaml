@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z02
 title: { en: Server down after a disk cleanup, zh: 磁盘清理后服务器未恢复 }
 lesson:

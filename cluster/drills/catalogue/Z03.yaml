@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z03
 title: { en: Server down after a power failure, zh: 断电后服务器未恢复 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z04
 title: { en: Server down after reprovisioning, zh: 重新部署后服务器未恢复 }
 lesson:

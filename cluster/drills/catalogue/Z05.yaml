@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z05
 title: { en: Server stuck in leader election, zh: 服务器一直处于选举状态 }
 lesson:

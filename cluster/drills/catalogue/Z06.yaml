@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z06
 title: { en: Relocated server does not rejoin, zh: 迁移后的服务器无法重新加入 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z07
 title: { en: Server down after a JVM update, zh: JVM 更新后服务器未恢复 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z08
 title: { en: Connections to one server are closed, zh: 到某台服务器的连接被关闭 }
 lesson:

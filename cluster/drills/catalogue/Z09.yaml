@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z09
 title: { en: All servers down after a power failure, zh: 断电后所有服务器停止 }
 lesson:

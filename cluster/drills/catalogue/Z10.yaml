@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z10
 title: { en: Clients cannot connect to a healthy ensemble, zh: 集群健康但客户端无法连接 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z11
 title: { en: Server does not rejoin after a rollout, zh: 配置发布后服务器未重新加入 }
 lesson:

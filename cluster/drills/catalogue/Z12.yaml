@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z12
 title: { en: Server down after a cancelled change, zh: 变更取消后服务器未恢复 }
 lesson:

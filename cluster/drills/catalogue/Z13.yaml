@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z13
 title: { en: Server down after a disk alert, zh: 磁盘告警后服务器未恢复 }
 lesson:

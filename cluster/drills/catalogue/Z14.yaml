@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z14
 title: { en: One application keeps losing its connection, zh: 某个应用不断丢失连接 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z15
 title: { en: Server exits during a batch job, zh: 服务器在批处理作业期间退出 }
 lesson:

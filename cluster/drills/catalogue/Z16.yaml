@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z16
 title: { en: Server down after a security change, zh: 安全变更后服务器未恢复 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z17
 title: { en: Scale-down left half finished, zh: 缩容只完成了一半 }
 lesson:

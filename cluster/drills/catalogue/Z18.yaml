@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z18
 title: { en: Server down after a storage incident, zh: 存储故障后服务器停止 }
 lesson:

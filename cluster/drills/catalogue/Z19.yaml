@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z19
 title: { en: Spare server does not start, zh: 备用服务器无法启动 }
 lesson:

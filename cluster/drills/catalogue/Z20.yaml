@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z20
 title: { en: No server starts after a firmware update, zh: 固件升级后所有服务器都无法启动 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z21
 title: { en: Backup much smaller than usual, zh: 备份比平时小得多 }
 lesson:

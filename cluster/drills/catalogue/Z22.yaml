@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z22
 title: { en: No server starts after a rollout, zh: 配置发布后所有服务器无法启动 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z23
 title: { en: All servers down after a hypervisor failure, zh: 宿主机故障后所有服务器停止 }
 lesson:

@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z24
 title: { en: Failed server has transactions that the others lack, zh: 故障服务器拥有其他服务器缺少的事务 }
 lesson:

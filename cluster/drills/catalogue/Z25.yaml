@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=../drill.schema.json
+format: 2
 id: Z25
 title: { en: Routine restart for a Java update, zh: 因 Java 更新而例行重启 }
 lesson:

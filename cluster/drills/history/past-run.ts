@@ -1,12 +1,6 @@
 /** Run summaries and their statistics: ranking, staleness and measured par times. */
 import type { DrillReport, ParTimes, PastRun } from '#api/drills/drill-report.ts';
-import {
-  currentFormula,
-  engineOf,
-  headlineOf,
-  isPracticeRun,
-  isUnsafeReport,
-} from '#api/drills/drill-report.ts';
+import { currentFormula, headlineOf, isPracticeRun, isUnsafeReport } from '#api/drills/drill-report.ts';
 import type { PracticeStats } from '#api/drills/drills.ts';
 import { freshDaysMax } from '#api/drills/skills.ts';
 import { responseTimes } from '../scoring/response-times.ts';
@@ -18,7 +12,7 @@ export function summarizeDrillRun(report: DrillReport): PastRun {
   return {
     run,
     drill: drill.id,
-    engine: engineOf(report),
+    engine: report.engine,
     startedAtMs,
     operator,
     autopilot,
@@ -28,7 +22,7 @@ export function summarizeDrillRun(report: DrillReport): PastRun {
     result,
     isUnsafe: isUnsafeReport(report),
     total: score.total,
-    ...responseTimes(moments, score.formula),
+    ...responseTimes(moments, report.firstSymptomMs),
     lost: loss?.lost ?? null,
     excess: loss?.excess ?? null,
     unsafePoints: score.unsafePoints,
@@ -38,7 +32,7 @@ export function summarizeDrillRun(report: DrillReport): PastRun {
 /** Other completed runs with the same drill, engine, operator, mode and formula, oldest first. */
 export function comparableRuns(runs: readonly PastRun[], target: PastRun): readonly PastRun[] {
   return runs
-    .filter((run) => engineOf(run) === engineOf(target) && run.assisted === target.assisted)
+    .filter((run) => run.engine === target.engine && run.assisted === target.assisted)
     .filter(
       ({ run, drill, operator, autopilot, unassisted, formula, result }) =>
         run !== target.run &&

@@ -3,7 +3,7 @@ import { type OperatorAction, textIn } from '#api/drills/drills.ts';
 import { renderHtmlReport } from '../report/html-report.ts';
 import { evaluateRun } from '../scoring/evaluate-run.ts';
 import type { RunRecord } from '../scoring/run-record.ts';
-import { injectedAtMs, recordWith } from '../testing/sample.ts';
+import { endStateWith, injectedAtMs, recordWith } from '../testing/sample.ts';
 import type { TrailSample } from './locate-write.ts';
 
 const zxid = (epoch: number, counter: number) => epoch * 2 ** 32 + counter;
@@ -119,7 +119,10 @@ describe('a loss', () => {
 
   it('names the action on a harmed znode whose request the log no longer has', () => {
     const deletion = { ...action(40, 'znode.delete', 0, '/mail'), members: [] };
-    const endState = { harm: [{ kind: 'znodes' as const, what: 'Missing.', path: '/mail/a' }], unknown: [] };
+    const endState = endStateWith({
+      harm: [{ kind: 'znodes' as const, what: 'Missing.', path: '/mail/a' }],
+      unknown: [],
+    });
     expect(sentencesOf({ endState, actions: [start(5, 1), deletion] })?.[0]).toMatch(
       /^At \+0:40 .*\/mail\/a/,
     );
@@ -166,9 +169,9 @@ describe('a member that does not work', () => {
   ])('does not say that it failed a restart that it passed, with the harm %j', (details, sentence) => {
     const harm = [{ kind: 'restart' as const, what: 'Unsafe.', members: [1], ...details }];
     const run = { solutions: [[clear(0, 1), start(0, 1)]], actions: [edit(5, 1), start(10, 1)] };
-    expect(sentencesOf({ ...run, endState: { harm, unknown: [], hasRestarted: true } })).toEqual([
-      expect.stringMatching(sentence),
-    ]);
+    expect(
+      sentencesOf({ ...run, endState: endStateWith({ harm, unknown: [], hasRestarted: true }) }),
+    ).toEqual([expect.stringMatching(sentence)]);
   });
 
   it('blames nothing in a run that has recovered by other means', () => {

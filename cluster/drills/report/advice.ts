@@ -16,7 +16,7 @@ interface Advice {
 }
 
 export function adviceFor(report: DrillReport, context: RenderContext): Advice {
-  const advice = report.mistakes?.find((mistake) => mistake.advice !== null)?.advice;
+  const advice = report.mistakes.find((mistake) => mistake.advice !== null)?.advice;
   if (advice != null) return { lead: textIn(advice, context.language), detail: safeRepair(report, context) };
   return report.result === 'passed' ? afterPass(report, context) : afterFailure(report, context);
 }
@@ -81,7 +81,7 @@ function afterPass(report: DrillReport, context: RenderContext): Advice {
   const { language, labels } = context;
   const [harm] = report.endState?.harm ?? [];
   if (harm !== undefined) return { lead: labels[adviceByHarm[harm.kind]], detail: '' };
-  const [skipped] = report.skippedPrecautions ?? [];
+  const [skipped] = report.skippedPrecautions;
   if (skipped !== undefined)
     return { lead: labels[skipped.kind], detail: howToSave(skipped, report, labels) };
   const longest = longestPhase(report);
@@ -89,14 +89,14 @@ function afterPass(report: DrillReport, context: RenderContext): Advice {
   // The operator cannot shorten the time that the ensemble itself needs.
   const avoidable = deductions
     .filter(({ part }) => part !== 'recovery' || longest?.phase !== 'afterRepair')
-    // Formula 5 charged for what Muster itself could not check.
+    // Nor can the operator avoid a deduction for what Muster could not check.
     .filter(({ kind }) => kind !== 'endStateUnknown')
     .sort((a, b) => lostPoints(b) - lostPoints(a));
   // A disruption of the clients matters more than a slow response, whatever their points.
   const largest =
     avoidable.find(({ kind }) => kind === 'elections' || kind === 'expiredSessions') ?? avoidable[0];
   if (largest === undefined) {
-    const fullMarks = report.endState?.differences?.length
+    const fullMarks = report.endState?.differences.length
       ? labels.reviewDifferences
       : labels.nothingToImprove;
     const harder = report.unassisted ? labels.trySurprise : labels.tryUnassisted;
@@ -148,7 +148,7 @@ const adviceByHarm: Readonly<Record<EndState['harm'][number]['kind'], PlainLabel
   cause: 'removeCause',
 };
 
-const adviceByKind = new Map<string | undefined, PlainLabel>([
+const adviceByKind = new Map<string, PlainLabel>([
   ['detectionTime', 'declareSooner'],
   ['setting', 'nameSetting'],
   ['membership', 'restoreVoters'],
@@ -157,8 +157,7 @@ const adviceByKind = new Map<string | undefined, PlainLabel>([
   ['expiredSessions', 'keepSessions'],
   ['disruption', 'spareHealthyMembers'],
   ['repairs', 'repairByHand'],
-  // Only stored reports of formula 3 have this deduction.
-  ['missingCopy', 'copyFirst'],
+  ['copyFirst', 'copyFirst'],
 ]);
 
 const adviceByPart: Readonly<Record<ScorePart['part'], PlainLabel>> = {

@@ -1,7 +1,6 @@
 /** Merges the faults, ensemble events, milestones and operator actions of a run into one chronological list. */
 
 import type { DrillReport } from '#api/drills/drill-report.ts';
-import { engineOf } from '#api/drills/drill-report.ts';
 import type { Diagnosis, LocalText, OperatorAction } from '#api/drills/drills.ts';
 import { classifyEvent, eventText } from '#api/history/events.ts';
 import { bilingual } from '#i18n/chinese.ts';
@@ -55,7 +54,7 @@ export function reportEvents(report: DrillReport): readonly ReportEvent[] {
   ];
   // The sort is stable, so causes stay ahead of simultaneous effects.
   const byTime = (a: ReportEvent, b: ReportEvent) => a.atMs - b.atMs;
-  const listed = withTextsOn(engineOf(report), entries.sort(byTime).slice(0, entriesMax));
+  const listed = withTextsOn(report.engine, entries.sort(byTime).slice(0, entriesMax));
   return [...listed, ...commandEvents(report)].sort(byTime);
 }
 
@@ -73,7 +72,7 @@ function causesOf({ atMs: actedAtMs, members }: OperatorAction, commands: DrillR
 }
 
 /** The command that caused the action at this time. A client's request has no member, so any shell can have sent it. */
-export function typedFor(atMs: number, { actions, commands = [] }: DrillReport): string | undefined {
+export function typedFor(atMs: number, { actions, commands }: DrillReport): string | undefined {
   const action = actions.find((it) => it.atMs === atMs);
   if (action === undefined) return undefined;
   const path = String(fieldOf(action.input, 'path'));
@@ -86,7 +85,7 @@ export function typedFor(atMs: number, { actions, commands = [] }: DrillReport):
 }
 
 export function commandEvents(report: DrillReport): readonly ReportEvent[] {
-  const { commands = [], actions } = report;
+  const { commands, actions } = report;
   const causes = actions.flatMap((action) => causesOf(action, commands));
   return commands.map((command) => {
     const { atMs, member, text: typed } = command;
@@ -94,7 +93,7 @@ export function commandEvents(report: DrillReport): readonly ReportEvent[] {
     return {
       atMs,
       kind: 'command',
-      text: withTextsOn(engineOf(report), bilingual(text)),
+      text: withTextsOn(report.engine, bilingual(text)),
       typed,
       member,
       hasEffect: causes.includes(command),
@@ -205,6 +204,6 @@ function ensembleEvents(report: DrillReport): readonly ReportEvent[] {
     .map((event) => ({
       atMs: event.atMs - injectedAtMs,
       kind: 'ensemble',
-      text: bilingual(asSentence(eventText(event, engineOf(report)))),
+      text: bilingual(asSentence(eventText(event, report.engine))),
     }));
 }

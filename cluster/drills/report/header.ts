@@ -1,7 +1,7 @@
 /** The facts of a run that every report format shows: its subtitle and its key figures. */
 
 import type { DrillReport } from '#api/drills/drill-report.ts';
-import { currentFormula, engineOf } from '#api/drills/drill-report.ts';
+import { currentFormula } from '#api/drills/drill-report.ts';
 import { isPlannedWork } from '#api/drills/incident-causes.ts';
 import { engineTitles } from '#api/engine/engines.ts';
 import { incidentSeconds } from '../scoring/milestones.ts';
@@ -18,7 +18,7 @@ export function runSubtitle(report: DrillReport, labels: ReportLabels): string {
   const operatorLabel = operator === 'none' ? labels.noOperator : labels.scriptedRun({ name: operator });
   return [
     drill.id,
-    engineTitles[engineOf(report)],
+    engineTitles[report.engine],
     labels.level({ level: drill.level }),
     labels[drill.mode],
     unassisted ? labels.unassisted : labels.guided,
@@ -40,7 +40,7 @@ export interface Figure {
 /** The detail of each figure states its definition. The chart and the score use the same times. */
 export function reportKeyFigures(report: DrillReport, labels: ReportLabels): readonly Figure[] {
   const { result, moments, par, availability } = report;
-  const { recoverMs, detectMs, locateMs } = responseTimes(moments, report.score.formula);
+  const { recoverMs, detectMs, locateMs } = responseTimes(moments, report.firstSymptomMs);
   const timeFigure = (name: string, ms: number | null, detail: string): Figure => ({
     name,
     value: ms === null ? (result === 'aborted' ? '–' : labels.never) : labels.duration(ms),

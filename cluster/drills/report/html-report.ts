@@ -1,6 +1,6 @@
 /** Renders a report as a self-contained, printable HTML page without scripts. */
 
-import { type DrillReport, engineOf, type PastRun } from '#api/drills/drill-report.ts';
+import type { DrillReport, PastRun } from '#api/drills/drill-report.ts';
 import { textIn } from '#api/drills/drills.ts';
 import { html } from '#base/html.ts';
 import { reportPage } from '#base/report-page.ts';
@@ -40,7 +40,7 @@ export function renderComparedReport(
     readonly other: DrillReport | null;
   },
 ): string {
-  const context: RenderContext = { language, labels: labelsIn(language, engineOf(report)) };
+  const context: RenderContext = { language, labels: labelsIn(language, report.engine) };
   const title = `${report.drill.id} ${textIn(report.drill.title, language)}`;
   const sections = [
     eventSection,
@@ -69,7 +69,7 @@ export function renderProvisionalReport(
   report: DrillReport,
   { language, ...progress }: Progress & { readonly language: 'en' | 'zh' },
 ): string {
-  const context: RenderContext = { language, labels: labelsIn(language, engineOf(report)) };
+  const context: RenderContext = { language, labels: labelsIn(language, report.engine) };
   const content = html`<header>${provisionalHeader(report, progress, context)}</header>
 ${eventSection(report, context) ?? ''}`;
   return reportPage({ language, title: report.drill.id, style: reportStyle, content });

@@ -1,12 +1,6 @@
 /** Renders a report as Markdown. */
 
-import {
-  currentFormula,
-  type DrillReport,
-  engineOf,
-  headlineOf,
-  type PastRun,
-} from '#api/drills/drill-report.ts';
+import { currentFormula, type DrillReport, headlineOf, type PastRun } from '#api/drills/drill-report.ts';
 import { type LocalText, textIn } from '#api/drills/drills.ts';
 import { escapeMarkdown } from '#base/markdown.ts';
 import { joinText } from '#i18n/message.ts';
@@ -30,7 +24,7 @@ export function renderMarkdownReport(
   earlier: readonly PastRun[],
   language: 'en' | 'zh',
 ): string {
-  const labels = labelsIn(language, engineOf(report));
+  const labels = labelsIn(language, report.engine);
   const translate = (text: LocalText) => escapeMarkdown(textIn(text, language));
   const { drill, result, score, verdict } = report;
   const isScored = result !== 'aborted';
@@ -48,7 +42,7 @@ export function renderMarkdownReport(
     ...mistakeTakeaways(report, { language, labels }).map(
       ({ lead, excerpt }) => `**${escapeMarkdown(lead)}**${excerpt === null ? '' : ` ${codeSpan(excerpt)}`}`,
     ),
-    report.commands?.length ? labels.includesCommands : '',
+    report.commands.length ? labels.includesCommands : '',
     markdownList(
       verdictLines(report, earlier, { language, labels }).map(({ title, lead, detail }) =>
         `${title}: **${lead}**. ${escapeMarkdown(detail)}`.trim(),
@@ -109,7 +103,7 @@ function lostWriteBlocks({ verdict, injectedAtMs }: DrillReport, labels: ReportL
 }
 
 function lessonBlocks(report: DrillReport, language: 'en' | 'zh'): readonly string[] {
-  const labels = labelsIn(language, engineOf(report));
+  const labels = labelsIn(language, report.engine);
   const translate = (text: LocalText = '') => escapeMarkdown(textIn(text, language));
   const { actions, drill } = report;
   const evidence = evidenceRows(report, labels).map(

@@ -1,6 +1,6 @@
 /** Divides the time to recover by what the operator was doing. */
 import type { DrillReport } from '#api/drills/drill-report.ts';
-import { firstSymptomMs, responseTimes } from '../scoring/response-times.ts';
+import { responseTimes } from '../scoring/response-times.ts';
 
 export type RecoveryPhase = 'detection' | 'diagnosis' | 'beforeRepair' | 'repair' | 'afterRepair';
 
@@ -9,12 +9,12 @@ export function longestPhase({
   moments,
   actions,
   unassisted,
-  score,
+  firstSymptomMs,
 }: DrillReport): { readonly phase: RecoveryPhase; readonly durationMs: number } | null {
   const { alarmedMs, declaredMs, locatedMs, recoveredMs } = moments;
   if (recoveredMs === null) return null;
   // An unassisted operator is told to wait for the alert.
-  let fromMs = Math.max(firstSymptomMs(moments, score.formula), unassisted ? (alarmedMs ?? 0) : 0);
+  let fromMs = Math.max(firstSymptomMs, unassisted ? (alarmedMs ?? 0) : 0);
   const actedAtMs = actions.map(({ atMs }) => atMs).filter((atMs) => atMs >= 0 && atMs <= recoveredMs);
   // A declaration or a diagnosis after the last action did not delay the recovery.
   const lastActionMs = actedAtMs.at(-1) ?? 0;
@@ -35,7 +35,7 @@ export function longestPhase({
     next.durationMs > longest.durationMs ? next : longest,
   );
   // The key figures also state these two times, and a debrief must not give them two values.
-  const { detectMs, locateMs } = responseTimes(moments, score.formula);
+  const { detectMs, locateMs } = responseTimes(moments, firstSymptomMs);
   const statedMs: Partial<Record<RecoveryPhase, number | null>> = {
     detection: detectMs,
     diagnosis: locateMs,

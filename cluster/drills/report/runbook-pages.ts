@@ -1,5 +1,5 @@
 /** Chooses the runbook pages that a debrief recommends. */
-import { type DrillReport, engineOf } from '#api/drills/drill-report.ts';
+import type { DrillReport } from '#api/drills/drill-report.ts';
 import { textIn } from '#api/drills/drills.ts';
 import type { IncidentCause } from '#api/drills/incident-causes.ts';
 import { type PageName, pageNames } from '#api/runbook/runbook.ts';
@@ -19,7 +19,7 @@ const runbookPages: Readonly<Partial<Record<IncidentCause, PageName>>> = {
   diskFailing: 'failing-disk',
   diskSlow: 'slow-disk',
   corruptLog: 'refused-directory',
-  writesLost: 'damaged-log',
+  writesLost: 'corrupt-log',
   directoryLost: 'lost-majority',
   clockSkew: 'wrong-clock',
   wrongMembership: 'membership',
@@ -37,8 +37,8 @@ const zookeeperPages: Readonly<Partial<Record<IncidentCause, readonly PageName[]
   unresolvableHost: ['zookeeper-unresolvable-host'],
   diskFull: ['zookeeper-disk-full'],
   permissionDenied: ['zookeeper-permission-denied'],
-  corruptLog: ['zookeeper-damaged-log', 'zookeeper-resync'],
-  corruptSnapshot: ['zookeeper-damaged-snapshot', 'zookeeper-resync'],
+  corruptLog: ['zookeeper-corrupt-log', 'zookeeper-resync'],
+  corruptSnapshot: ['zookeeper-corrupt-snapshot', 'zookeeper-resync'],
   directoryLost: ['lost-majority', 'zookeeper-epochs'],
   inconsistentEpochs: ['zookeeper-inconsistent-epochs', 'zookeeper-epochs'],
   zxidBehindClients: ['zookeeper-zxid-behind-clients', 'zookeeper-epochs'],
@@ -66,8 +66,8 @@ const pagesByMessage = new Map<PageName, { readonly message: string; readonly pa
     'zookeeper-server-lists-differ',
     { message: 'not in the peer list', page: 'zookeeper-id-not-in-peer-list' },
   ],
-  ['zookeeper-damaged-log', { message: 'EOFException', page: 'zookeeper-empty-transaction-log' }],
-  ['zookeeper-damaged-snapshot', { message: 'No snapshot found', page: 'zookeeper-missing-snapshot' }],
+  ['zookeeper-corrupt-log', { message: 'EOFException', page: 'zookeeper-empty-transaction-log' }],
+  ['zookeeper-corrupt-snapshot', { message: 'No snapshot found', page: 'zookeeper-missing-snapshot' }],
 ]);
 
 function refinePage(page: PageName, { evidence }: DrillReport): PageName {
@@ -87,7 +87,7 @@ export function runbookPagesFor(report: DrillReport): readonly PageName[] {
   const specific: readonly PageName[] | undefined = isOneLost
     ? ['zookeeper-resync']
     : (zookeeperPages[cause] ?? settingPages.get(setting));
-  const forCause = engineOf(report) === 'zookeeper' && specific !== undefined ? specific : [general];
+  const forCause = report.engine === 'zookeeper' && specific !== undefined ? specific : [general];
   const inNotes = pageNames.filter((page) => new RegExp(`\`muster (doctor|runbook) ${page}\``).test(notes));
   const refined = forCause.flatMap((page) => (page === undefined ? [] : refinePage(page, report)));
   return [...new Set([...refined, ...inNotes])];

@@ -34,7 +34,7 @@ export function eventList(report: DrillReport, { language, labels }: RenderConte
 }
 
 export const actionSection: Section = (report, { language, labels }) => {
-  const { actions, checks = [], hints, autopilotTold, drill } = report;
+  const { actions, checks, hints, autopilotTold, drill } = report;
   const translate = (text: LocalText | DisplayText) => withCode(localize(text, language));
   const acted = actions.map(({ atMs, text, outcome, problem, unsafe, price = 0 }) => {
     const rejection =
@@ -157,7 +157,7 @@ export function reportFooter(report: DrillReport, { labels }: RenderContext): Ht
   return html`<footer>
 <p>${labels.repeatRun} <code>${repeatCommand(report)}</code></p>
 ${par.measuredRuns === 0 ? '' : parNote}
-${report.commands?.length ? html`<p>${labels.includesCommands}</p>` : ''}
+${report.commands.length ? html`<p>${labels.includesCommands}</p>` : ''}
 <p>${labels.report} <code>${run}</code></p>
 </footer>`;
 }

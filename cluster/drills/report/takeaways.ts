@@ -2,7 +2,6 @@
 
 import {
   type DrillReport,
-  engineOf,
   headlineOf,
   type ObservedEvidence,
   type PastRun,
@@ -74,7 +73,7 @@ function describeTime(run: PastRun, earlier: readonly PastRun[], labels: RenderC
 export function takeawaysOf(report: DrillReport, context: RenderContext): readonly Takeaway[] {
   if (report.injectedAtMs === null) return [];
   const { language, labels } = context;
-  const { skippedPrecautions = [], endState, drill } = report;
+  const { skippedPrecautions, endState, drill } = report;
   const note = (title: string, text: LocalText) => ({
     title,
     lead: '',
@@ -85,7 +84,7 @@ export function takeawaysOf(report: DrillReport, context: RenderContext): readon
     ...note(title, ''),
     lead: textIn(text, language),
   });
-  const hasMistake = (report.mistakes ?? []).length > 0;
+  const hasMistake = report.mistakes.length > 0;
   // The drill's lesson is about its foreseen mistake, so it must not look like advice about another one.
   const lesson =
     drill.lesson === undefined || report.result === 'aborted'
@@ -135,7 +134,7 @@ export function mistakeTakeaways(
   report: DrillReport,
   { language, labels }: RenderContext,
 ): readonly Takeaway[] {
-  const { mistakes = [] } = report;
+  const { mistakes } = report;
   // One step can decide several outcomes.
   const distinct = mistakes.filter(
     ({ atMs }, at) => atMs === null || mistakes.findIndex((other) => other.atMs === atMs) === at,
@@ -150,7 +149,7 @@ export function mistakeTakeaways(
 
 /** The reasons for a failure that the verdicts do not give. */
 function unexplainedProblems(report: DrillReport): readonly LocalText[] {
-  if (!report.mistakes?.length) return report.problems;
+  if (!report.mistakes.length) return report.problems;
   const given = Object.values(verdictsOf(report)).flatMap(({ reasons }) =>
     reasons.map((it) => textIn(it, 'en')),
   );
@@ -226,7 +225,7 @@ function whatHappened(report: DrillReport, { language, labels }: RenderContext):
   return [
     {
       title: labels.whatHappened,
-      lead: withMemberNoun(localize(cause, language), engineOf(report)),
+      lead: withMemberNoun(localize(cause, language), report.engine),
       excerpt: null,
       detail,
     },

@@ -1,5 +1,6 @@
 /** The timeline of a run: the lanes of the Overview, the phases of the response, and what the operator did. */
-import { type DrillReport, engineOf } from '#api/drills/drill-report.ts';
+
+import type { DrillReport } from '#api/drills/drill-report.ts';
 import { textIn } from '#api/drills/drills.ts';
 import type { LaneMark, Lanes, TimeRange } from '#api/history/timeline.ts';
 import { describeTimeline } from '#api/timeline/describe-timeline.ts';
@@ -9,8 +10,8 @@ import { savedTimeline } from '#api/timeline/saved-timeline.ts';
 import { endOfStop } from '#api/timeline/story.ts';
 import { type Html, html } from '#base/html.ts';
 import { localize } from '../localize.ts';
-import { firstSymptomMs, responseTimes } from '../scoring/response-times.ts';
-import { toRunTime } from '../sleep.ts';
+import { responseTimes } from '../scoring/response-times.ts';
+import { type Sleeps, toRunTime } from '../sleep.ts';
 import { reportEvents } from './events.ts';
 import type { RenderContext } from './header.ts';
 import type { ReportLabels } from './labels.ts';
@@ -36,12 +37,10 @@ const effectMsMax = 5_000;
 
 /** Empty for a run that has ended before its injection. */
 export function timelineChart(report: DrillReport, context: RenderContext, range = chartRange(report)): Html {
-  if (report.injectedAtMs === null) return html``;
   const { language, labels } = context;
-  const lanes = spansAfter(
-    range.fromMs,
-    lanesOf({ ...report, lanes: storyLanes(report, language) }, report.injectedAtMs),
-  );
+  const story = storyLanes(report, language);
+  if (report.injectedAtMs === null || story === undefined) return html``;
+  const lanes = spansAfter(range.fromMs, sinceInjection(story, report.sleeps ?? [], report.injectedAtMs));
   // The ensemble's own mark of an action does not know who has acted.
   const isOwn = ({ kind, atMs, members, by }: LaneMark) =>
     kind === 'repair' &&
@@ -52,7 +51,7 @@ export function timelineChart(report: DrillReport, context: RenderContext, range
     );
   const described = describeTimeline(
     { ...lanes, marks: lanes.marks.filter((mark) => !isOwn(mark)) },
-    { engine: engineOf(report), localize: (text) => localize(text, language) },
+    { engine: report.engine, localize: (text) => localize(text, language) },
   );
   const own = ownMarks(report, context);
   const marks = [...described.marks, ...own, ...lossMarks(report, labels)].sort((a, b) => a.atMs - b.atMs);
@@ -78,9 +77,7 @@ function spansAfter(fromMs: number, lanes: Lanes): Lanes {
   };
 }
 
-/** A report of an earlier release has no lanes, but the result of the service's probe in each second. */
-function lanesOf(report: DrillReport, injectedAtMs: number): Lanes {
-  const { lanes, seconds, sleeps = [] } = report;
+function sinceInjection(lanes: Lanes, sleeps: Sleeps, injectedAtMs: number): Lanes {
   const since = (wallMs: number) => toRunTime(wallMs, sleeps) - injectedAtMs;
   const shift = <Span extends TimeRange>(span: Span) => ({
     ...span,
@@ -91,33 +88,16 @@ function lanesOf(report: DrillReport, injectedAtMs: number): Lanes {
     ...mark,
     atMs: since(mark.atMs),
   });
-  if (lanes !== undefined)
-    return {
-      ...shift(lanes),
-      writes: lanes.writes.map(shift),
-      members: lanes.members.map((lane) => ({ ...lane, spans: lane.spans.map(shift) })),
-      clients: lanes.clients.map((lane) => ({
-        ...lane,
-        spans: lane.spans.map(shift),
-        laterSessions: lane.laterSessions?.map(shiftMark),
-      })),
-      marks: lanes.marks.map(shiftMark),
-    };
-  const writes = seconds.map(({ atMs, probe }, index) => ({
-    fromMs: atMs - injectedAtMs,
-    toMs: (seconds[index + 1]?.atMs ?? atMs + 1_000) - injectedAtMs,
-    state: probe === 'good' ? ('acknowledged' as const) : ('stopped' as const),
-  }));
-  const range = { fromMs: writes[0]?.fromMs ?? 0, toMs: writes.at(-1)?.toMs ?? 0 };
   return {
-    ...range,
-    engine: engineOf(report),
-    recorded: range,
-    writes,
-    members: [],
-    clients: [],
-    marks: [],
-    isCoarse: false,
+    ...shift(lanes),
+    writes: lanes.writes.map(shift),
+    members: lanes.members.map((lane) => ({ ...lane, spans: lane.spans.map(shift) })),
+    clients: lanes.clients.map((lane) => ({
+      ...lane,
+      spans: lane.spans.map(shift),
+      laterSessions: lane.laterSessions?.map(shiftMark),
+    })),
+    marks: lanes.marks.map(shiftMark),
   };
 }
 
@@ -172,9 +152,12 @@ function ownMarks(report: DrillReport, { language, labels }: RenderContext): rea
 }
 
 /** The first two phases are the times to detect and to diagnose. A phase that never ended has no duration. */
-function phaseLane({ moments, score }: DrillReport, range: TimeRange, labels: ReportLabels): readonly Lane[] {
-  const { detectMs, locateMs } = responseTimes(moments, score.formula);
-  const startMs = firstSymptomMs(moments, score.formula);
+function phaseLane(
+  { moments, firstSymptomMs: startMs }: DrillReport,
+  range: TimeRange,
+  labels: ReportLabels,
+): readonly Lane[] {
+  const { detectMs, locateMs } = responseTimes(moments, startMs);
   const detectedMs = detectMs === null ? null : startMs + detectMs;
   const diagnosedMs = detectedMs === null || locateMs === null ? null : detectedMs + locateMs;
   const phases = [

@@ -1,5 +1,5 @@
 /** The three verdicts with which a debrief opens. Each is yes only with evidence. */
-import { type DrillReport, type EndState, engineOf } from '#api/drills/drill-report.ts';
+import type { DrillReport, EndState } from '#api/drills/drill-report.ts';
 import { type LocalText, textIn } from '#api/drills/drills.ts';
 import { bilingual } from '#i18n/chinese.ts';
 import { reportMessages } from '#i18n/messages/report.en.ts';
@@ -16,7 +16,7 @@ export interface Verdict {
 export type Verdicts = Readonly<Record<'serviceIsBack' | 'nothingWasLost' | 'survivesRestart', Verdict>>;
 
 export function verdictsOf(report: DrillReport): Verdicts {
-  const engine = engineOf(report);
+  const engine = report.engine;
   const divergence = divergenceOf(report.verdict);
   const found = [
     ...(divergence === null ? [] : [withTextsOn(engine, bilingual(divergence))]),

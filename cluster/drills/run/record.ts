@@ -73,7 +73,7 @@ export interface FinalData extends HostData, DebriefResult {
   readonly ending: RunEnding;
   readonly endedWallMs: number;
   readonly lanes?: RunRecord['lanes'];
-  readonly checks?: RunRecord['checks'];
+  readonly checks?: NonNullable<RunRecord['checks']>;
   readonly trail?: NonNullable<RunRecord['trail']>;
   /** The last observation, if any. */
   readonly observation: Observation | null;

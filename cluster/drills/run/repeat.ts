@@ -1,5 +1,5 @@
 /** Reproduces the incident of a finished run. A surprise stays a surprise for the person who repeats it. */
-import { type DrillReport, engineOf } from '#api/drills/drill-report.ts';
+import type { DrillReport } from '#api/drills/drill-report.ts';
 import { shellQuote } from '#base/command-text.ts';
 import { pinnedSeed } from '../history/surprise.ts';
 
@@ -7,7 +7,7 @@ import { pinnedSeed } from '../history/surprise.ts';
 export function repeatRequest(report: DrillReport) {
   const { drill, seed, surprise, operator, autopilot, unassisted } = report;
   const selection = surprise ? { drill: null, seed: pinnedSeed(seed, drill.id) } : { drill: drill.id, seed };
-  return { ...selection, engine: engineOf(report), operator, autopilot, unassisted };
+  return { ...selection, engine: report.engine, operator, autopilot, unassisted };
 }
 
 export function repeatCommand(report: DrillReport): string {

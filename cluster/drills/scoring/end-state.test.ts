@@ -10,6 +10,7 @@ import { longestPhase } from '../report/recovery-phases.ts';
 import { takeawaysOf } from '../report/takeaways.ts';
 import { verdictsOf } from '../report/verdicts.ts';
 import {
+  endStateWith,
   injectedAtMs,
   recordWith,
   sampleDrill,
@@ -26,7 +27,7 @@ const takeawaysIn = (changes: Partial<RunRecord>) =>
   takeawaysOf(evaluateRun(recordWith(changes)), { language: 'en', labels: reportLabels.en });
 
 it('scores lasting harm at most 70, and opens the debrief with it', () => {
-  const endState = { harm: [{ kind: 'restart' as const, what: 'No log.' }], unknown: [] };
+  const endState = endStateWith({ harm: [{ kind: 'restart' as const, what: 'No log.' }], unknown: [] });
   const report = evaluateRun(recordWith({ endState }));
   expect(report.score.total).toBe(fullScore - 30);
   expect([headlineOf(report), headlineOf(summarizeDrillRun(report))]).toEqual(
@@ -40,10 +41,10 @@ it('scores lasting harm at most 70, and opens the debrief with it', () => {
 });
 
 it.each<[string, Partial<RunRecord>, string]>([
-  ['restart', { endState: { harm: [], unknown: ['No answer.'] } }, 'yes,yes,unknown'],
+  ['restart', { endState: endStateWith({ harm: [], unknown: ['No answer.'] }) }, 'yes,yes,unknown'],
   [
     'comparison of the tree',
-    { endState: { harm: [], unknown: ['No answer.'], isTreeCompared: false } },
+    { endState: endStateWith({ harm: [], unknown: ['No answer.'], isTreeCompared: false }) },
     'yes,unknown,unknown',
   ],
   ['check of the history', { verdict: null }, 'yes,unknown,yes'],

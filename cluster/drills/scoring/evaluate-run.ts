@@ -41,7 +41,7 @@ export function evaluateRun(played: RunRecord): DrillReport {
   const score = scoreRun(record, { moments, par, loss, problems });
   const isAborted = record.ending.kind === 'aborted';
   return withTextsOn<DrillReport>(drill.engines[0], {
-    format: 2,
+    format: 3,
     engine: drill.engines[0],
     ...runMetadata(record),
     ...(record.assisted && { assisted: true }),
@@ -51,6 +51,7 @@ export function evaluateRun(played: RunRecord): DrillReport {
     ...writes,
     ...unmetAtEnd(record),
     moments,
+    firstSymptomMs: firstSymptomMs(moments),
     ...(reportedAtMs === null || injectedAtMs === null ? {} : { reportedMs: reportedAtMs - injectedAtMs }),
     par,
     availability,
@@ -113,7 +114,7 @@ function scoreRun(
     alertDelayMs: alertDelayMs(record, moments),
     skippedPrecautions: record.skippedPrecautions,
     hasLastingHarm: (record.endState?.harm ?? []).length > 0,
-    needlessChanges: record.endState?.needlessChanges?.length ?? 0,
+    needlessChanges: record.endState?.needlessChanges.length ?? 0,
     untimedBecause,
     isCheckIncomplete: isCheckIncomplete(record),
     isDecisionWrong: record.decision?.right === false,

@@ -2,7 +2,7 @@
 
 import type { CommandInput } from '#api/commands.ts';
 import type { DrillBriefing } from '#api/drills/drill-commands.ts';
-import { countSafePasses, engineOf, type PastRun } from '#api/drills/drill-report.ts';
+import { countSafePasses, type PastRun } from '#api/drills/drill-report.ts';
 import type { DrillSummary, LocalText } from '#api/drills/drills.ts';
 import { skillOf } from '#api/drills/skills.ts';
 import type { EngineName } from '#api/engine/engines.ts';
@@ -42,7 +42,7 @@ function summarizeDrill(
   { drill, origin }: ListedDrill,
   { runs, engine = drill.engines[0] }: SummaryOptions,
 ): DrillSummary {
-  const ownRuns = runs.filter((run) => run.drill === drill.id && engineOf(run) === engine);
+  const ownRuns = runs.filter((run) => run.drill === drill.id && run.engine === engine);
   const statsIn = (unassisted: boolean) =>
     practiceStatsOf(ownRuns.filter((run) => run.unassisted === unassisted));
   const onEngine = drillOnEngine(drill, engine);

@@ -4,23 +4,26 @@ import { dirname } from 'node:path';
 import { z } from 'zod';
 import type { CommandInput, CommandOutput } from '#api/commands.ts';
 import type { CampaignView } from '#api/drills/drill-campaigns.ts';
-import { engineOf, type PastRun, storedEngine } from '#api/drills/drill-report.ts';
+import type { PastRun } from '#api/drills/drill-report.ts';
+import { engineName } from '#api/engine/engine-schemas.ts';
 import type { ApiError, Outcome } from '#api/errors.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { makeFolder } from '#control/supervisor/make-folder.ts';
 import { readJson } from '#control/supervisor/read-json.ts';
+import { writeJson } from '#control/supervisor/write-json.ts';
 import { commonEngine } from '#drills/engines.ts';
 import { campaign, campaignScore } from '#drills/history/campaign.ts';
-import { replaceFile } from '#engine/runtime/durable-file.ts';
 import { drillsErrors, drillsMessages } from '#i18n/messages/drills.en.ts';
 import { serverMessages } from '#i18n/messages/server.en.ts';
+import { campaignsKind } from '#migrations/home.ts';
 import { unsupportedEngineError } from './briefing.ts';
 import type { Catalogue } from './catalogue.ts';
 import type { DrillHistory } from './history.ts';
 import { refused } from './refused.ts';
 
 const campaignsMax = 100;
-const storedCampaign = campaign.extend({ id: z.string(), begunAtMs: z.number(), engine: storedEngine });
+const storedCampaign = campaign.extend({ id: z.string(), begunAtMs: z.number(), engine: engineName });
+const storedFile = { ...campaignsKind, schema: z.object({ campaigns: z.array(storedCampaign) }) };
 type StoredCampaign = z.infer<typeof storedCampaign>;
 
 export class Campaigns {
@@ -77,19 +80,21 @@ export class Campaigns {
 
   /** Fails for an unreadable file, which the next change would otherwise overwrite. */
   #read(): Result<readonly StoredCampaign[], ApiError> {
-    const read = readJson(this.#file, z.array(storedCampaign));
-    return read.ok ? ok(read.value ?? []) : fail(refused(read.error.what, serverMessages.repairFileAdvice));
+    const read = readJson(this.#file, storedFile);
+    return read.ok
+      ? ok(read.value?.campaigns ?? [])
+      : fail(refused(read.error.what, serverMessages.repairFileAdvice));
   }
 
   #write(campaigns: readonly StoredCampaign[]): void {
     makeFolder(dirname(this.#file));
-    replaceFile(this.#file, JSON.stringify(campaigns));
+    writeJson(this.#file, storedFile, { campaigns });
   }
 }
 
 function viewOf({ id, begunAtMs, ...stored }: StoredCampaign, runs: readonly PastRun[]): CampaignView {
-  const engine = engineOf(stored);
-  const eligibleRuns = runs.filter((run) => run.startedAtMs >= begunAtMs && engineOf(run) === engine);
+  const engine = stored.engine;
+  const eligibleRuns = runs.filter((run) => run.startedAtMs >= begunAtMs && run.engine === engine);
   const { total, rows } = campaignScore(stored, eligibleRuns, Date.now());
   const drills = rows.map(({ drill, weight, run, total: points }) => ({ drill, weight, run, total: points }));
   return { id, begunAtMs, engine, title: stored.title, total, drills };

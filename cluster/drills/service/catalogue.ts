@@ -1,4 +1,5 @@
 /** The catalogue of built-in and custom drills. */
+
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
@@ -14,6 +15,7 @@ import { readTextFile, regularFile } from '#engine/runtime/text-file.ts';
 import { errorText } from '#i18n/error.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { drillsMessages } from '#i18n/messages/drills.en.ts';
+import { drillFileKind } from '#migrations/drill-file.ts';
 
 export interface ListedDrill {
   readonly drill: Drill;
@@ -148,7 +150,7 @@ class CatalogueReader {
 
 /** The build adds each built-in drill as JSON, which is much faster to parse. Null if that copy cannot be used. */
 function readConverted(file: string): Drill | null {
-  const read = readJson(`${file}.json`, z.unknown());
+  const read = readJson(`${file}.json`, { ...drillFileKind, schema: z.unknown() });
   return read.ok ? readBuiltInDrill(read.value) : null;
 }
 

@@ -167,8 +167,8 @@ async function stopAndVerifyWorkload(options: DebriefOptions): Promise<WorkloadV
     acknowledgedAtMs: toRunTime(write.acknowledgedAtMs, sleeps),
   }));
   // The operator may keep a copy or a note beside the clients' znodes.
-  const { phantom, foreignZnodes = 0, ...rest } = verdict.value;
-  return { ...rest, phantom: phantom - foreignZnodes, lost };
+  const { phantom, ...rest } = verdict.value;
+  return { ...rest, phantom: phantom - rest.foreignZnodes, foreignZnodes: 0, lost };
 }
 
 async function rollBack({ drill, variables, observation, sources, onDefect }: DebriefOptions): Promise<void> {

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { CommandInput, CommandOutput } from '#api/commands.ts';
-import { type DrillReport, engineOf, headlineOf } from '#api/drills/drill-report.ts';
+import { type DrillReport, headlineOf } from '#api/drills/drill-report.ts';
 import type { ApiError } from '#api/errors.ts';
 import { messageBytesMax } from '#api/protocol.ts';
 import { fail, ok, type Result } from '#base/result.ts';
@@ -35,7 +35,7 @@ export function renderStoredReport(
     ? fail(drillsErrors.reportTooLarge({ folder: history.folderOf(run) }, {}))
     : ok({
         text,
-        hasCommands: Boolean(report?.commands?.length),
+        hasCommands: Boolean(report?.commands.length),
         hasFailed: report !== null && ['failed', 'recoveredUnsafely'].includes(headlineOf(report)),
         order: report === null ? null : runParameters(report),
       });
@@ -44,5 +44,5 @@ export function renderStoredReport(
 function runParameters(report: DrillReport): RunParameters {
   const { drill, seed, operator, autopilot, unassisted } = report;
   const surprise = report.surprise ? { surpriseSeed: repeatRequest(report).seed } : {};
-  return { drill: drill.id, engine: engineOf(report), seed, operator, autopilot, unassisted, ...surprise };
+  return { drill: drill.id, engine: report.engine, seed, operator, autopilot, unassisted, ...surprise };
 }

@@ -3,7 +3,7 @@
 import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CommandInput, CommandOutput } from '#api/commands.ts';
-import { countSafePasses, type DrillReport, engineOf } from '#api/drills/drill-report.ts';
+import { countSafePasses, type DrillReport } from '#api/drills/drill-report.ts';
 import type { DrillRunView } from '#api/drills/drills.ts';
 import type { EngineName } from '#api/engine/engines.ts';
 import type { ApiError, Outcome } from '#api/errors.ts';
@@ -123,7 +123,7 @@ export class DrillService implements ConsoleDrills {
       treeFile: this.#options.treeFile?.() ?? null,
       drills: runService,
       measured: measuredPars(
-        history.runs().filter((past) => past.drill === drill.id && engineOf(past) === drill.engines[0]),
+        history.runs().filter((past) => past.drill === drill.id && past.engine === drill.engines[0]),
       ),
       saveReport: (record, recording, sleeps) => {
         const report = shareableReport({ ...evaluateRun(record), sleeps: [...sleeps] });

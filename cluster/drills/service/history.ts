@@ -2,20 +2,20 @@
 
 import { existsSync, readdirSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { z } from 'zod';
 import { type DrillReport, drillReport, type PastRun, pastRun } from '#api/drills/drill-report.ts';
 import type { ApiError } from '#api/errors.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { warnAboutFile } from '#control/supervisor/file-warnings.ts';
 import { makeFolder } from '#control/supervisor/make-folder.ts';
-import { readJson } from '#control/supervisor/read-json.ts';
+import { readJson, type StoredFile } from '#control/supervisor/read-json.ts';
+import { storedText } from '#control/supervisor/write-json.ts';
 import { summarizeDrillRun } from '#drills/history/past-run.ts';
 import { renderHtmlReport } from '#drills/report/html-report.ts';
 import { renderMarkdownReport } from '#drills/report/markdown-report.ts';
 import { renameDurably, syncFolder } from '#engine/runtime/durable-file.ts';
-import { attachMessageKeys } from '#i18n/envelope.ts';
 import { drillsMessages } from '#i18n/messages/drills.en.ts';
 import { serverMessages } from '#i18n/messages/server.en.ts';
+import { drillReportKind, runSummaryKind } from '#migrations/drill-report.ts';
 import { refused } from './refused.ts';
 
 /** The report of a long run takes several megabytes. */
@@ -24,6 +24,8 @@ const retainedRunsMax = 500;
 const draftMaxMs = 60 * 60 * 1_000;
 const draftSuffix = '.draft';
 const files = { report: 'report.json', summary: 'summary.json', recording: 'recording.bin' } as const;
+const storedReport = { ...drillReportKind, schema: drillReport };
+const storedSummary = { ...runSummaryKind, schema: pastRun.nullable() };
 /** Recordings are much larger than reports, so fewer are retained. */
 const retainedRecordingsMax = 100;
 
@@ -45,8 +47,8 @@ export class DrillHistory {
     const draft = `${folder}${draftSuffix}`;
     makeFolder(draft);
     const content = {
-      [files.report]: JSON.stringify(attachMessageKeys(report)),
-      [files.summary]: JSON.stringify(summarizeDrillRun(report)),
+      [files.report]: storedText(storedReport, report),
+      [files.summary]: storedText(storedSummary, summarizeDrillRun(report)),
       'report.html': renderHtmlReport(report, earlier, 'en'),
       'report.zh.html': renderHtmlReport(report, earlier, 'zh'),
       'report.md': renderMarkdownReport(report, earlier, 'en'),
@@ -70,13 +72,13 @@ export class DrillHistory {
 
   /** Null if the run is unknown or its report is unreadable. */
   report(run: string): DrillReport | null {
-    return this.#read(run, files.report, drillReport);
+    return this.#read(run, files.report, storedReport);
   }
 
   /** Like `report`, with the reason if there is none. */
   readReport(run: string): Result<DrillReport, ApiError> {
     const file = this.fileOf(run, files.report);
-    const read = file === null ? ok(null) : readJson(file, drillReport);
+    const read = file === null ? ok(null) : readJson(file, storedReport);
     if (!read.ok) return fail(refused(read.error.what, serverMessages.repairFileAdvice));
     return read.value === null
       ? fail(refused(drillsMessages.unknownReport({ run }), drillsMessages.listRuns))
@@ -99,16 +101,14 @@ export class DrillHistory {
 
   /** A summary that is missing or unreadable is computed from the report. */
   #summary(run: string): PastRun | null {
-    const stored = this.#read(run, files.summary, pastRun);
-    // A summary of formula 3 does not show a skipped precaution, which cost 25 points.
-    const mayBeUnsafe = stored?.formula === 3 && stored.result === 'passed' && stored.total <= 75;
-    const report = stored === null || mayBeUnsafe ? this.report(run) : null;
+    const stored = this.#read(run, files.summary, storedSummary);
+    const report = stored === null ? this.report(run) : null;
     return report === null ? stored : summarizeDrillRun(report);
   }
 
-  #read<Content>(run: string, name: string, schema: z.ZodType<Content>): Content | null {
+  #read<Content>(run: string, name: string, stored: StoredFile<Content>): Content | null {
     const file = this.fileOf(run, name);
-    const read = file === null ? ok(null) : readJson(file, schema);
+    const read = file === null ? ok(null) : readJson(file, stored);
     if (read.ok) return read.value;
     warnAboutFile(serverMessages.fileIgnored({ reason: read.error.what }));
     return null;

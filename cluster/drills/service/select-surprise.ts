@@ -2,7 +2,6 @@
 
 import { randomInt } from 'node:crypto';
 import type { CommandInput } from '#api/commands.ts';
-import { engineOf } from '#api/drills/drill-report.ts';
 import type { ApiError } from '#api/errors.ts';
 import { isApplication } from '#api/workload/applications.ts';
 import type { Result } from '#base/result.ts';
@@ -43,7 +42,7 @@ export function selectSurprise(
   const picked = pickSurprise(
     candidates.map(({ drill }) => drill),
     {
-      runs: history.runs().filter((run) => run.unassisted === unassisted && engineOf(run) === engine),
+      runs: history.runs().filter((run) => run.unassisted === unassisted && run.engine === engine),
       seed: seed ?? String(randomInt(2 ** 32)),
       nowMs: Date.now(),
     },

@@ -126,7 +126,7 @@ export function observationAt(level: Level, nowMs: number): Observation {
       problem: null,
       request: null,
       seconds: [],
-      totals: { acknowledged: 0, unknown: 0, refused: 0, reads: 0 },
+      totals: { acknowledged: 0, unknown: 0, refused: 0, failed: 0, reads: 0 },
       servers: null,
       historyFile: null,
     },

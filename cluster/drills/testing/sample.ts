@@ -1,5 +1,6 @@
 /** Test fixtures: a minimal drill, and observations of a healthy three-member ensemble led by member 1. */
 
+import type { EndState } from '#api/drills/drill-report.ts';
 import type { OperatorAction } from '#api/drills/drills.ts';
 import type { MemberReport, MemberView } from '#api/ensemble/ensemble.ts';
 import { defaultSettings, redactSettings } from '#api/ensemble/settings.ts';
@@ -119,7 +120,7 @@ export function observationWith(changes: Partial<Observation> = {}): Observation
       problem: null,
       request: null,
       seconds: Array.from({ length: 30 }, (_, second) => secondAt(second)),
-      totals: { acknowledged: 600, unknown: 0, refused: 0, reads: 600 },
+      totals: { acknowledged: 600, unknown: 0, refused: 0, failed: 0, reads: 600 },
       servers: null,
       historyFile: null,
     },
@@ -160,6 +161,8 @@ export const cleanVerdict: WorkloadVerdict = {
   unjudged: 0,
   resurrected: 1,
   phantom: 0,
+  foreignZnodes: 0,
+  failed: 0,
   duplicate: 0,
   linearizability: { verdict: 'ok', summary: 'linearizable', counterExample: null },
   broken: [],
@@ -222,7 +225,7 @@ export function recordWith(changes: Partial<RunRecord> = {}): RunRecord {
     before: ensembleWith(),
     after: ensembleWith(),
     digests: 'equal',
-    endState: { harm: [], unknown: [], hasRestarted: true },
+    endState: endStateWith({ hasRestarted: true }),
     measured: null,
     recoverableZxid: null,
     autopilotLog: [],
@@ -242,4 +245,9 @@ export function unsafeRestart(atMs: number): OperatorAction {
     disturbed: [2],
     unsafe: [{ kind: 'twoVotersDown', penalty: 6, why: 'The leader had been killed.' }],
   };
+}
+
+export function endStateWith(changes: Partial<EndState>): EndState {
+  const lists = { harm: [], unknown: [], needlessChanges: [], differences: [] };
+  return { ...lists, isTreeCompared: true, hasRestarted: false, ...changes };
 }

@@ -24,8 +24,6 @@ export interface PathProblem {
   readonly path: Path;
   readonly reason: DisplayText;
   readonly possible?: readonly string[];
-  /** `possible` lists field names instead of values. */
-  readonly isUnknownField?: true;
 }
 
 /** Formats a problem as `file:line:column: path: reason`. */

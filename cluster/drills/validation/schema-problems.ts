@@ -74,7 +74,6 @@ export function unknownField(path: Path, fields: FieldLookup): PathProblem {
     path,
     reason: drillMessages.unknownField({ name }),
     possible: nearestFirst(name, fields(path.slice(0, -1))),
-    isUnknownField: true,
   };
 }
 

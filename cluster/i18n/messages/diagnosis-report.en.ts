@@ -92,7 +92,7 @@ export const diagnosisReportMessages = defineMessages('diagnosisReport', {
   listing: 'directory listing',
   dataFile: 'data file',
   lengthMismatch: 'Content-Length differs from the sizes in the list of files',
-  useCli: 'Run `muster doctor --from PATH`, which reads the files without copying them.',
+  useCli: 'Run `muster diagnose PATH`, which reads the files without copying them.',
 });
 
 export const diagnosisReportErrors = defineErrors('diagnosisReport', {
@@ -105,7 +105,7 @@ export const diagnosisReportErrors = defineErrors('diagnosisReport', {
   tooManyFiles: {
     code: 'refused',
     what: 'The console accepts at most {filesMax} files at a time.',
-    todo: 'Pack the files into an archive, or run `muster doctor --from PATH`.',
+    todo: 'Pack the files into an archive, or run `muster diagnose PATH`.',
   },
   tooLarge: {
     code: 'refused',

@@ -89,12 +89,12 @@ export const diagnosisReport: Translation<typeof diagnosisReportMessages> &
   listing: '目录列表',
   dataFile: '数据文件',
   lengthMismatch: 'Content-Length 与文件列表中的大小不符',
-  useCli: '请运行 `muster doctor --from PATH`，它直接读取文件，无需复制。',
+  useCli: '请运行 `muster diagnose PATH`，它直接读取文件，无需复制。',
 
   unassisted: { what: '无辅助演练中不能使用诊断功能。', todo: '请在进程日志中查找原因，或先结束演练。' },
   tooManyFiles: {
     what: '控制台一次最多接收 {filesMax} 个文件。',
-    todo: '请将文件打包为压缩包，或运行 `muster doctor --from PATH`。',
+    todo: '请将文件打包为压缩包，或运行 `muster diagnose PATH`。',
   },
   tooLarge: { what: '控制台一次最多接收 {gibibytesMax} GiB。' },
   busy: { what: '已有 {concurrentMax} 项诊断正在进行。', todo: '请等待其中一项完成后重试。' },

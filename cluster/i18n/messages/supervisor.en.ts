@@ -5,7 +5,7 @@ import { defineMessages } from '../message.ts';
 import { serverMessages } from './server.en.ts';
 
 export const supervisorMessages = defineMessages('supervisor', {
-  unsupportedFormat: 'found format {format}, expected format 2',
+  missingFile: 'the file does not exist',
   bootRecordUnreadable:
     "{reason} Muster cannot check whether this member's data directory is an outdated copy.",
   authorityReplaced:
@@ -141,7 +141,7 @@ export const supervisorErrors = defineErrors('supervisor', {
   },
   newerFolder: {
     code: 'newerFolder',
-    what: '{file} was written by a later version of Muster: {problem}.',
+    what: '{file} cannot be read: {problem}.',
     meaning: 'This version may not support its data. Nothing was changed.',
     todo: 'Start it with that version, or choose another folder with --data.',
   },

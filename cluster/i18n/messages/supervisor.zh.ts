@@ -6,7 +6,7 @@ import type { supervisorErrors, supervisorMessages } from './supervisor.en.ts';
 
 export const supervisor: Translation<typeof supervisorMessages> & ErrorTranslation<typeof supervisorErrors> =
   {
-    unsupportedFormat: '其格式为 {format}，而此版本读取格式 2',
+    missingFile: '文件不存在',
     bootRecordUnreadable: '{reason}Muster 无法检查该成员的数据目录是否为过时的副本。',
     authorityReplaced: '证书颁发机构的文件不完整、不匹配或即将过期，客户端需要新的 ca.pem 和新的证书。',
     bootstrapFailed: '无法创建集群：{what}',
@@ -117,7 +117,7 @@ export const supervisor: Translation<typeof supervisorMessages> & ErrorTranslati
       todo: '请用写入它的版本启动并复制 znode，或用 --data 选择其他文件夹。',
     },
     newerFolder: {
-      what: '{file} 由较新版本的 Muster 写入：{problem}。',
+      what: '无法读取 {file}：{problem}。',
       meaning: '当前版本可能不支持其数据。未做任何更改。',
       todo: '请用该版本启动，或用 --data 选择其他文件夹。',
     },

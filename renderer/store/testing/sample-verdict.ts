@@ -13,6 +13,8 @@ export const sampleVerdict: WorkloadVerdict = {
   lost: [{ path: '/muster/a', serial: '17', zxid: '4294967297', acknowledgedAtMs: noon }],
   resurrected: 1,
   phantom: 0,
+  foreignZnodes: 0,
+  failed: 0,
   duplicate: 0,
   broken: [],
   read: 3,

@@ -190,7 +190,7 @@ export const idleWorkload: WorkloadView = {
   problem: null,
   request: null,
   seconds: [],
-  totals: { acknowledged: 0, unknown: 0, refused: 0, reads: 0 },
+  totals: { acknowledged: 0, unknown: 0, refused: 0, failed: 0, reads: 0 },
   servers: null,
   historyFile: null,
 };

@@ -67,6 +67,8 @@ const lastInput = (name: string) =>
 const run = (total: number, change: Partial<PastRun> = {}): PastRun => ({
   run: `D01-${total}`,
   drill: 'D01',
+  engine: 'raft',
+  isUnsafe: false,
   startedAtMs: noon,
   operator: 'person',
   autopilot: false,

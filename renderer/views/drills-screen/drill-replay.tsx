@@ -137,7 +137,7 @@ function playableRange({ outline }: Replay): TimeRange {
   };
 }
 
-/** The lanes come from the report. That of an earlier release has none, and the chart then has only marks. */
+/** The lanes come from the report. Until it has loaded, the chart has only marks. */
 function RecordingTimeline(props: {
   readonly lanes: Lanes | undefined;
   readonly replay: Replay;

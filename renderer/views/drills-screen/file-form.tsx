@@ -10,7 +10,8 @@ import { useQuery } from '../shared/commands/use-query.ts';
 import { useLocalText } from '../shared/text/use-local-text.ts';
 
 function minimalDrill(id: string): string {
-  return `id: ${id}
+  return `format: 2
+id: ${id}
 title: { en: Unresponsive follower, zh: 跟随者无响应 }
 roles: { victim: follower }
 method:

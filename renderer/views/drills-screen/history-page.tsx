@@ -1,13 +1,7 @@
 /** The progress by kind of failure, and the table of all drill runs. */
 
 import { useMemo, useState } from 'react';
-import {
-  currentFormula,
-  engineOf,
-  type Headline,
-  headlineOf,
-  type PastRun,
-} from '#api/drills/drill-report.ts';
+import { currentFormula, type Headline, headlineOf, type PastRun } from '#api/drills/drill-report.ts';
 import type { DrillSummary } from '#api/drills/drills.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { entryRoutes } from '#renderer/store/route.ts';
@@ -162,7 +156,7 @@ function useColumns(drills: readonly DrillSummary[], hasEarlierFormula: boolean)
         cell: (run) => (
           <span title={localText(titles.get(run.drill) ?? '')}>
             <span className="mr-2 font-mono text-xs text-ink-3">{run.drill}</span>
-            {localText(titles.get(run.drill) ?? '')} <EngineTag engines={[engineOf(run)]} />
+            {localText(titles.get(run.drill) ?? '')} <EngineTag engines={[run.engine]} />
           </span>
         ),
         order: ({ drill }) => drill,

@@ -1,5 +1,5 @@
 /** Recent runs of one drill in one mode, with a score trend and links to the reports. */
-import { currentFormula, engineOf, headlineOf, type PastRun } from '#api/drills/drill-report.ts';
+import { currentFormula, headlineOf, type PastRun } from '#api/drills/drill-report.ts';
 import type { EngineName } from '#api/engine/engines.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { routeHash } from '#renderer/store/route.ts';
@@ -24,7 +24,7 @@ export function PastRuns({
   const t = useTranslate();
   const { query } = useQuery('drill.history', { drill });
   const runs = (query.last?.value ?? []).filter(
-    (run) => run.unassisted === unassisted && engineOf(run) === engine,
+    (run) => run.unassisted === unassisted && run.engine === engine,
   );
   if (runs.length === 0) return null;
   const totals = trendScores(runs);

@@ -4,7 +4,7 @@ import { ArrowLeft, Download, Printer, RotateCcw } from 'lucide-react';
 import { Portal } from 'radix-ui';
 import { useEffect, useState } from 'react';
 import type { CommandOutput } from '#api/commands.ts';
-import { currentFormula, engineOf } from '#api/drills/drill-report.ts';
+import { currentFormula } from '#api/drills/drill-report.ts';
 import { desktopBridge } from '#renderer/bridge/desktop.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { entryRoutes, routeHash } from '#renderer/store/route.ts';
@@ -261,7 +261,7 @@ function CompareSelect(props: {
         <option key={other.run} value={other.run}>
           {[
             other.formula < currentFormula ? `${other.total} (${t('score.earlierFormula')})` : other.total,
-            engineLabels[engineOf(other)],
+            engineLabels[other.engine],
             t(practiceModeLabel(other.unassisted)),
             operatorText(other, t),
             dateTime(other.startedAtMs),

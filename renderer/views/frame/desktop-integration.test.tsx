@@ -24,11 +24,15 @@ async function visit(run: Partial<DrillRunView>): Promise<void> {
 it('notifies once of each drill that ended while the window showed its console', async () => {
   const notify = vi.fn();
   Object.assign(window, { musterDesktop: { notify, setPageState: vi.fn(), onMenuCommand: () => vi.fn() } });
-  const passed = { phase: 'finished', outcome: { result: 'passed', total: 90 } } as const;
+  const passed = { phase: 'finished', outcome: { result: 'passed', isUnsafe: false, total: 90 } } as const;
   await visit({});
   await visit(passed);
   await visit(passed);
-  await visit({ run: 'D01-def', phase: 'finished', outcome: { result: 'aborted', total: 0 } });
+  await visit({
+    run: 'D01-def',
+    phase: 'finished',
+    outcome: { result: 'aborted', isUnsafe: false, total: 0 },
+  });
   expect(notify.mock.calls).toEqual([
     [{ title: 'Drill D01 ended', body: 'passed, score 90 of 100' }],
     [{ title: 'Drill D01 ended', body: 'aborted' }],

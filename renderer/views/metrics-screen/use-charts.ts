@@ -23,9 +23,6 @@ const mainCharts = {
   withoutMntr: ['packets', 'unanswered', 'lag', 'term', 'connections', 'znodes'],
 };
 
-/** Earlier versions stored these hidden charts, although the user had not chosen them. */
-const formerDefault = 'entries,forwarded,connections';
-
 export const selectLacksMntr = ({ remote }: AppState): boolean =>
   remote?.servers.some(({ state }) => state.kind === 'answered' && state.more === null) === true;
 
@@ -40,8 +37,7 @@ export function useCharts(): {
   const engine = useSelect(selectEngine);
   const isLocal = useCan('members');
   const main = mainCharts[useSelect(selectLacksMntr) ? 'withoutMntr' : 'withMntr'];
-  const stored = useSelect(selectPreferences).metrics.hidden;
-  const hidden = stored?.join() === formerDefault ? null : stored;
+  const { hidden } = useSelect(selectPreferences).metrics;
   const available = useMemo(
     () =>
       isLocal

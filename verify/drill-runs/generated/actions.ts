@@ -98,8 +98,8 @@ export function sampleInput(
       { kind: 'campaign', member },
       { kind: 'snapshot', member },
     ]),
-    what: random.pick(['links', 'disk', 'clock', 'configuration']),
-    act: random.pick(['archive', 'delete', 'deleteNewestLog', 'truncateLog', 'deleteSnapshots']),
+    component: random.pick(['links', 'disk', 'clock', 'configuration']),
+    operation: random.pick(['archive', 'delete', 'deleteNewestLog', 'truncateLog', 'deleteSnapshots']),
   };
   const own: Partial<Record<CommandName, object>> = {
     'backup.plan': { backup: null, upTo: zxid },

@@ -1,4 +1,4 @@
-/** Runs `muster doctor --from` on the servers' files of each native drill while its fault is active. */
+/** Runs `muster diagnose` on the servers' files of each native drill while its fault is active. */
 import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -65,7 +65,7 @@ async function runUntilAlert(id: string): Promise<void> {
 }
 
 async function activeCauses(folder: string, ignoredServer: number | undefined) {
-  const { stdout } = await home.run(['doctor', '--from', folder, '--json']);
+  const { stdout } = await home.run(['diagnose', folder, '--json']);
   const diagnosis = JSON.parse(String(stdout)) as OutageDiagnosis;
   // Rejected input also produces an empty list of causes, so check that the input was accepted.
   expect(diagnosis.isVerified, String(diagnosis.summary)).toBeNull();

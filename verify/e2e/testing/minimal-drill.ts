@@ -6,10 +6,10 @@ const drill = `
 id: T01
 title: One member crashes
 level: 1
-mode: active
+mode: automatic
 sources: [This test]
 briefing: One of three members is about to crash.
-cast: { lost: any }
+roles: { lost: any }
 steadyState: [{ probe: health, tolerance: healthy }]
 method: [{ fault: { kind: kill }, target: $lost }]
 symptoms: Clients are unaffected.
@@ -23,7 +23,7 @@ operators:
     - wait: { probe: process, with: { member: $lost }, tolerance: crashed }
     - { command: member.start, with: { member: $lost } }
   wrong:
-    - { name: idle, why: The member does not restart automatically., steps: [], finds: [notRecovered] }
+    - { name: idle, why: The member does not restart automatically., steps: [], expectedFindings: [notRecovered] }
 `;
 
 /** Returns the path of the file. */

@@ -1,18 +1,5 @@
 # ---- Stopping and starting ------------------------------------------------------------------------------------------
 
-# An operator may have defined zk_start and zk_stop as settings. They are kept under another name and used as START
-# and STOP. A shell that cannot print a function, such as dash, keeps them as they are, without the checks.
-zkr_adopt_function() {
-  # shellcheck disable=SC3044 # A shell without typeset skips this step.
-  zkr_definition=$(typeset -f "$1" 2>/dev/null) || return 0
-  unset -f "$1"
-  case $zkr_definition in *zkr_begin*) return 0 ;; esac
-  eval "own_$zkr_definition"
-  eval "$2=own_$1"
-}
-zkr_adopt_function zk_start START
-zkr_adopt_function zk_stop STOP
-
 zkr_uses_systemd() { command -v systemctl >/dev/null && { [ -d /run/systemd/system ] || [ ! -x /etc/init.d/zookeeper ]; }; }
 
 # Prints the unit or the init script of the service "zookeeper".
@@ -166,7 +153,7 @@ zkr_require_other_quorum() {
 }
 
 # zk_stop [--force]: stops this server, unless the quorum may need it.
-zkr_is_function zk_stop || zk_stop() (
+zk_stop() (
   zkr_begin
   case $1:$mode in
   --force:* | *:stopped | *:'not serving' | *:read-only | *:observer) zkr_stop_process "$1" ;;
@@ -197,7 +184,7 @@ zkr_prepare_start() (
 )
 
 # zk_start [--force]: starts this server, and waits until it serves or needs further servers.
-zkr_is_function zk_start || zk_start() (
+zk_start() (
   zkr_begin
   if [ "$mode" != stopped ]; then echo 'This server is already running. To restart it, run zk_stop first.'; exit; fi
   zkr_prepare_start "$1" || [ "$1" = --force ] ||

@@ -1,4 +1,5 @@
 /** The HTTP endpoint for preferences. All consoles of one home serve the same file. */
+
 import type { IncomingMessage, RequestListener } from 'node:http';
 import { text } from 'node:stream/consumers';
 import {
@@ -11,6 +12,7 @@ import { describeProblem } from '#api/validation.ts';
 import { parseJson } from '#base/json.ts';
 import { takeFileWarnings } from '#control/supervisor/file-warnings.ts';
 import { attachMessageKeys } from '#i18n/envelope.ts';
+import { preferencesKind } from '#migrations/home.ts';
 import { isAuthorized } from '../guard.ts';
 import { musterCommand } from '../invocation.ts';
 import { JsonFile } from './json-file.ts';
@@ -28,7 +30,7 @@ type Reply = readonly [status: number, body: string];
 
 /** Answers requests for preferences and passes all others to `next`. */
 export function servePreferences(options: EndpointOptions, next: RequestListener): RequestListener {
-  const file = new JsonFile(options.preferencesFile, storedPreferences);
+  const file = new JsonFile(options.preferencesFile, { ...preferencesKind, schema: storedPreferences });
   const host = { command: musterCommand(), platform: process.platform };
 
   async function handle(request: IncomingMessage): Promise<Reply> {

@@ -1,4 +1,5 @@
 /** Locates Java and Apache ZooKeeper's jars and scripts. */
+
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { ApiError } from '#api/errors.ts';
@@ -6,6 +7,7 @@ import { fail, ok, type Result } from '#base/result.ts';
 import type { ZooKeeperSource } from '#control/supervisor/supervisor-options.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { zookeeperMessages } from '#i18n/messages/zookeeper.en.ts';
+import { formerJarSets } from '#migrations/home.ts';
 import { findJava, type Java } from '../java/find-java.ts';
 import { homebrewPrefixes, type SearchScope, searchScope } from '../java/locations.ts';
 import { fetchJars, findJars, type JarSet } from '../java/maven.ts';
@@ -25,30 +27,19 @@ type Release = Omit<Installation, 'java' | 'javaVersion'>;
 
 const oldestJava = 8;
 const pinnedVersion = '3.9.6';
-/** Earlier versions of Muster downloaded this set, which has no AdminServer. */
-const serverJars: JarSet = {
+const pinnedJars: JarSet = {
   name: `zookeeper-${pinnedVersion}`,
-  // The server's POM declares the last four as provided or optional.
+  // The server's POM declares the others as provided or optional. `zkCli.sh` needs JLine for its prompt.
   artifacts: [
     `org.apache.zookeeper:zookeeper:${pinnedVersion}`,
     'ch.qos.logback:logback-classic:1.3.15',
     'commons-cli:commons-cli:1.5.0',
     'io.dropwizard.metrics:metrics-core:4.1.12.1',
     'org.xerial.snappy:snappy-java:1.1.10.5',
-  ],
-};
-/** They also downloaded this one, with which `zkCli.sh` has no prompt. */
-const adminServerJars: JarSet = {
-  ...serverJars,
-  artifacts: [
-    ...serverJars.artifacts,
     'org.eclipse.jetty:jetty-servlet:9.4.58.v20250814',
     'com.fasterxml.jackson.core:jackson-databind:2.15.2',
+    'org.jline:jline:3.30.14',
   ],
-};
-const pinnedJars: JarSet = {
-  ...serverJars,
-  artifacts: [...adminServerJars.artifacts, 'org.jline:jline:3.30.14'],
 };
 
 const debianHome = '/usr/share/zookeeper';
@@ -86,8 +77,8 @@ async function findRelease(
   }
   const named = home ?? scope.env['ZOOKEEPER_HOME'] ?? '';
   if (named !== '') return readRelease(resolve(named));
-  const fetched = [pinnedJars, adminServerJars, serverJars].flatMap(
-    (set) => findJars(stateFolder, set) ?? [],
+  const fetched = [pinnedJars.artifacts, ...formerJarSets(pinnedJars.artifacts)].flatMap(
+    (artifacts) => findJars(stateFolder, { ...pinnedJars, artifacts }) ?? [],
   );
   const homebrewHomes = homebrewPrefixes(scope).map((prefix) => join(prefix, 'opt/zookeeper'));
   const releases = [debianHome, homebrewHomes, fetched].flat().map(readRelease);

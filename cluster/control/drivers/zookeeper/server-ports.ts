@@ -1,4 +1,5 @@
 /** Allocates the ports of the servers and of the proxies between them, and stores them in `zookeeper.json`. */
+
 import { join } from 'node:path';
 import { z } from 'zod';
 import { assert } from '#base/assert.ts';
@@ -9,8 +10,9 @@ import { planPorts } from '#control/supervisor/ports.ts';
 import { readJson } from '#control/supervisor/read-json.ts';
 import { writeJson } from '#control/supervisor/write-json.ts';
 import { zookeeperErrors } from '#i18n/messages/zookeeper.en.ts';
+import { serverPortsKind } from '#migrations/data-folder.ts';
 
-const portsFile = z.object({ format: z.literal(1), ports: z.record(z.string(), z.number().int()) });
+const portsFile = z.object({ ports: z.record(z.string(), z.number().int()) });
 
 /** Only the data folder of the ZooKeeper engine has this file. */
 export const portsFileOf = (dataFolder: string): string => join(dataFolder, 'zookeeper.json');
@@ -49,7 +51,7 @@ export class ServerPorts {
 
 /** The result has no ports before the first allocation. */
 export function readPorts(dataFolder: string): Result<ServerPorts, StartError> {
-  const read = readJson(portsFileOf(dataFolder), portsFile);
+  const read = readJson(portsFileOf(dataFolder), { ...serverPortsKind, schema: portsFile });
   return read.ok
     ? ok(new ServerPorts(read.value?.ports ?? {}))
     : fail(zookeeperErrors.portsUnreadable({ reason: read.error.what }));
@@ -85,6 +87,6 @@ export async function allocatePorts(
   ]);
   const pairs = Object.entries(stored).map(([name, before]) => [before, ports[name] ?? before] as const);
   replacePorts(new Map(pairs.filter(([before, after]) => before !== after)));
-  writeJson(portsFileOf(dataFolder), { format: 1, ports });
+  writeJson(portsFileOf(dataFolder), serverPortsKind, { ports });
   return ok(new ServerPorts(ports));
 }

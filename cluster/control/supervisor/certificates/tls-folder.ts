@@ -51,7 +51,7 @@ async function prepareAuthority(dataFolder: string): Promise<Identity> {
   mkdirSync(join(dataFolder, 'tls'), { recursive: true, mode: 0o700 });
   if (existing === null) {
     for (const file of [keyFile, files.authority].filter(existsSync))
-      keepInvalidFile(file, supervisorMessages.authorityReplaced);
+      keepInvalidFile(file, { kind: 'invalid', what: supervisorMessages.authorityReplaced });
     writeSecret(keyFile, authority.key);
     writeSecret(files.authority, authority.certificate);
   }

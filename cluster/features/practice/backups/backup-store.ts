@@ -1,4 +1,5 @@
 /** An ensemble's `backups` folder: backup files, verification results and the schedule. */
+
 import { readdirSync, rmSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { z } from 'zod';
@@ -21,6 +22,7 @@ import { backupSuffix } from '#features/shared/tree-files/backup-name.ts';
 import { errorText } from '#i18n/error.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { backupMessages } from '#i18n/messages/backup.en.ts';
+import { backupNotesKind } from '#migrations/data-folder.ts';
 import { jobTimeoutMs } from './jobs.ts';
 
 const draftSuffix = '.draft';
@@ -31,6 +33,7 @@ const metadataSchema = z.object({
   /** Verification results by backup name. */
   verified: z.record(z.string(), backupView.shape.verified.unwrap()),
 });
+const storedMetadata = { ...backupNotesKind, schema: metadataSchema };
 type Metadata = z.infer<typeof metadataSchema>;
 
 const defaultMetadata: Metadata = { schedule: { everyMs: null, kept: 24 }, verified: {} };
@@ -126,9 +129,9 @@ export class BackupStore {
   /** Unreadable metadata is renamed and kept. */
   set schedule(schedule: BackupSchedule) {
     const file = join(this.folder, metadataFile);
-    const previous = readJson(file, metadataSchema);
+    const previous = readJson(file, storedMetadata);
     const { metadata } = this.#readMetadata();
-    if (!previous.ok) keepInvalidFile(file, previous.error.what);
+    if (!previous.ok) keepInvalidFile(file, previous.error);
     this.#write({ ...metadata, schedule });
   }
 
@@ -146,7 +149,7 @@ export class BackupStore {
 
   /** Falls back to the last known metadata if the file is unreadable. */
   #readMetadata(): { readonly metadata: Metadata; readonly problem: DisplayText | null } {
-    const read = readJson(join(this.folder, metadataFile), metadataSchema);
+    const read = readJson(join(this.folder, metadataFile), storedMetadata);
     if (read.ok) this.#lastMetadata = read.value ?? defaultMetadata;
     const problem = read.ok ? null : backupMessages.scheduleUnreadable({ problem: read.error.problem });
     return { metadata: this.#lastMetadata, problem };
@@ -154,7 +157,7 @@ export class BackupStore {
 
   #write(content: Metadata): void {
     this.open();
-    writeJson(join(this.folder, metadataFile), content);
+    writeJson(join(this.folder, metadataFile), storedMetadata, content);
   }
 }
 

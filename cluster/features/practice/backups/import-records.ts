@@ -2,6 +2,7 @@
  * Remembers the imports and restores of a local ensemble, which has no undo files. A repetition can then leave out the
  * znodes that clients have deleted since.
  */
+
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { ApiError } from '#api/errors.ts';
@@ -11,6 +12,7 @@ import { readJson } from '#control/supervisor/read-json.ts';
 import { writeJson } from '#control/supervisor/write-json.ts';
 import { errorText } from '#i18n/error.ts';
 import { backupErrors } from '#i18n/messages/backup.en.ts';
+import { importRecordsKind } from '#migrations/data-folder.ts';
 
 const recordsMax = 100;
 /** Further deletions count as those of clients. */
@@ -29,7 +31,10 @@ const importRecord = z.object({
 export type ImportRecord = z.infer<typeof importRecord>;
 
 export const importsLocation = z.object({ dataFolder: z.string(), cluster: z.string() });
-const importsFile = z.object({ format: z.literal(1), cluster: z.string(), imports: z.array(importRecord) });
+const importsFile = {
+  ...importRecordsKind,
+  schema: z.object({ cluster: z.string(), imports: z.array(importRecord) }),
+};
 
 type Subject = Pick<ImportRecord, 'source' | 'path'>;
 
@@ -84,7 +89,7 @@ export class ImportRecords {
     const imports = change(read.value);
     if (JSON.stringify(imports) === JSON.stringify(read.value)) return ok(null);
     try {
-      writeJson(this.#file, { format: 1, cluster: this.#cluster, imports });
+      writeJson(this.#file, importsFile, { cluster: this.#cluster, imports });
       return ok(null);
     } catch (failure) {
       return fail(backupErrors.importsUnusable({ file: this.#file, problem: errorText(failure) }));

@@ -3,27 +3,27 @@
  * the next one uses it to undo the remaining faults. The folder is deleted when all faults are healed.
  */
 
-import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import type { ApiError } from '#api/errors.ts';
-import { localizeProblem } from '#api/validation.ts';
 import { assert } from '#base/assert.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { archivePath } from '#control/supervisor/data-folder.ts';
 import { recordSaveFailed } from '#control/supervisor/failures.ts';
 import { makeFolder } from '#control/supervisor/make-folder.ts';
+import { readJson } from '#control/supervisor/read-json.ts';
 import { writeJson } from '#control/supervisor/write-json.ts';
-import { restoreMessages } from '#i18n/envelope.ts';
 import { errorText, LocalizedError } from '#i18n/error.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { faultsMessages } from '#i18n/messages/faults.en.ts';
-import { supervisorErrors } from '#i18n/messages/supervisor.en.ts';
+import { supervisorErrors, supervisorMessages } from '#i18n/messages/supervisor.en.ts';
+import { faultJournalKind } from '#migrations/data-folder.ts';
 import { type FaultEntry, faultEntry } from './fault-entry.ts';
 
 const healedEntriesMax = 500;
 const fileName = 'faults.json';
-const journalFile = z.object({ format: z.literal(1), entries: z.array(faultEntry) });
+const journalFile = { ...faultJournalKind, schema: z.object({ entries: z.array(faultEntry) }) };
 
 export class FaultJournal {
   readonly #dataFolder: string;
@@ -34,7 +34,7 @@ export class FaultJournal {
   readonly #healed = new Set<string>();
   #lastId = 0;
   #isDirty = false;
-  /** Set if an unreadable journal could not be archived. A write would delete the files in its folder. */
+  /** Set if an unreadable journal was not archived. A write would delete the files in its folder. */
   #unarchived: DisplayText | null = null;
 
   constructor(dataFolder: string) {
@@ -104,24 +104,22 @@ export class FaultJournal {
     this.#entries.set(id, { ...entry, record: { ...entry.record, ...changed } });
   }
 
-  /** Loads the previous supervisor's journal. An unreadable journal is archived and reported as an error. */
+  /**
+   * Loads the previous supervisor's journal. An unreadable journal is archived and reported as an error. That of a newer
+   * version stays in place, and prevents new faults.
+   */
   load(): Result<null, DisplayText> {
     if (this.isEmpty) return ok(null);
-    const read = this.#read();
-    if (!read.ok) return fail(this.#archive(read.error));
-    for (const entry of read.value) this.#entries.set(entry.record.id, entry);
+    const read = readJson(join(this.#folder, fileName), journalFile);
+    if (!read.ok && read.error.kind === 'newerFormat') {
+      this.#unarchived = read.error.what;
+      return fail(read.error.what);
+    }
+    if (!read.ok) return fail(this.#archive(read.error.problem));
+    if (read.value === null) return fail(this.#archive(supervisorMessages.missingFile));
+    for (const entry of read.value.entries) this.#entries.set(entry.record.id, entry);
     this.#lastId = Math.max(0, ...this.all.map(({ record }) => Number(record.id.slice(1))));
     return ok(null);
-  }
-
-  #read(): Result<readonly FaultEntry[], DisplayText> {
-    try {
-      const text = readFileSync(join(this.#folder, fileName), 'utf8');
-      const parsed = journalFile.safeParse(restoreMessages(JSON.parse(text)));
-      return parsed.success ? ok(parsed.data.entries) : fail(localizeProblem(parsed.error));
-    } catch (failure) {
-      return fail(errorText(failure));
-    }
   }
 
   /** The folder may contain member files, so it must not be deleted. */
@@ -151,7 +149,7 @@ export class FaultJournal {
         return ok(null);
       }
       makeFolder(this.#folder);
-      writeJson(join(this.#folder, fileName), { format: 1, entries });
+      writeJson(join(this.#folder, fileName), journalFile, { entries });
       const inUse = new Set([fileName, ...entries.map(({ record }) => record.id)]);
       for (const name of readdirSync(this.#folder))
         if (!inUse.has(name)) rmSync(join(this.#folder, name), { recursive: true, force: true });

@@ -9,7 +9,7 @@ const nowMs = 1_000;
 
 function recordOf(...initial: readonly MembershipStatus[]): EnsembleRecord {
   return {
-    format: 2,
+    engine: 'raft',
     state: 'created',
     name: 'test',
     clusterId: 1,

@@ -47,7 +47,7 @@ function member(id: number, { secondVotes }: { readonly secondVotes: boolean }):
 }
 
 const record: EnsembleRecord = {
-  format: 2,
+  engine: 'raft',
   state: 'created',
   name: 'test',
   clusterId: 1,

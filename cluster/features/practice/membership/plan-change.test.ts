@@ -48,7 +48,7 @@ function contextOf({ statuses = ['voter', 'voter', 'voter'], down = [], ...overr
     reportedAtMs: 0,
   }));
   const record: EnsembleRecord = {
-    format: 2,
+    engine: 'raft',
     state: 'created',
     name: 'test',
     clusterId: 1,

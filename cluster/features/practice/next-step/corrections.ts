@@ -17,10 +17,10 @@ import type { Correction, MemberFacts } from './situation.ts';
 import { call, stopCalls } from './steps.ts';
 
 /** An embedded member has no configuration file, so one command corrects the setting and starts it. */
-export function memberCorrection(member: number, { what }: Misconfiguration): Correction {
+export function memberCorrection(member: number, { setting }: Misconfiguration): Correction {
   const repair = { component: 'configuration', member } as const;
   const calls = [call('component.repair', repair, { kind: 'repair', ...repair })];
-  return { settings: termText(what), calls, hasOwnHistory: false };
+  return { settings: termText(setting), calls, hasOwnHistory: false };
 }
 
 interface Server extends Pick<MemberFacts, 'id' | 'state'> {

@@ -16,18 +16,21 @@ import {
 import { parseJson } from '#base/json.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { withoutSecrets } from '#base/without-secrets.ts';
-import { attachMessageKeys } from '#i18n/envelope.ts';
+import { storedText } from '#control/supervisor/write-json.ts';
+import { formatOf, migrate } from '#migrations/migrate.ts';
+import { recordingHeaderKind, recordingPartKind } from '#migrations/recording.ts';
 import { decompress } from './compression.ts';
 import type { FinishedRecording } from './recorder.ts';
 import { parsePart } from './tape.ts';
 
 const headerSchema = z.object({
-  format: z.literal(1),
   outline: recordingOutline,
   parts: z.array(z.object({ part: z.number(), bytes: z.number().int().nonnegative() })),
-  /** Absent in recordings of release 0.4.0 and earlier. */
-  failures: z.array(recordedFailure).default([]),
+  failures: z.array(recordedFailure),
 });
+
+/** `format` is that of the file, and so of its parts. */
+type Header = z.infer<typeof headerSchema> & { readonly endsAt: number; readonly format: number };
 
 const lengthBytes = 4;
 const headerBytesMax = 4 * 1024 * 1024;
@@ -35,7 +38,7 @@ const headerBytesMax = 4 * 1024 * 1024;
 export function encodeRecording({ outline, parts, failures }: FinishedRecording): Uint8Array {
   const listed = parts.map(({ part, content }) => ({ part, bytes: content.length }));
   const json = Buffer.from(
-    JSON.stringify(attachMessageKeys(withoutSecrets({ format: 1, outline, parts: listed, failures }))),
+    storedText(recordingHeaderKind, withoutSecrets({ outline, parts: listed, failures })),
   );
   const length = Buffer.alloc(lengthBytes);
   length.writeUInt32BE(json.length);
@@ -60,7 +63,7 @@ export async function readPart(
 ): Promise<Result<RecordingPart, NoRecordingReason>> {
   const header = await readHeader(file);
   if (!header.ok) return header;
-  const { parts, endsAt } = header.value;
+  const { parts, endsAt, format } = header.value;
   const index = parts.findIndex(({ part }) => part === number);
   const entry = parts[index];
   if (entry === undefined) return fail('missing');
@@ -68,13 +71,12 @@ export async function readPart(
   const compressed = await readBytes(file, { offset: endsAt + before, length: entry.bytes });
   const text = compressed === null ? null : await decompress(compressed);
   if (text === null) return fail('damaged');
-  const part = recordingPart.safeParse(parsePart(text));
-  return part.success ? ok(part.data) : fail('foreign');
+  const migrated = migrate(recordingPartKind, parsePart(text), format);
+  const part = migrated.ok ? recordingPart.safeParse(migrated.value) : null;
+  return part?.success ? ok(part.data) : fail('foreign');
 }
 
-async function readHeader(
-  file: string,
-): Promise<Result<z.infer<typeof headerSchema> & { readonly endsAt: number }, NoRecordingReason>> {
+async function readHeader(file: string): Promise<Result<Header, NoRecordingReason>> {
   const length = await readBytes(file, { offset: 0, length: lengthBytes });
   if (length === null) return fail((await exists(file)) ? 'damaged' : 'missing');
   const jsonBytes = length.readUInt32BE();
@@ -82,8 +84,10 @@ async function readHeader(
     jsonBytes > headerBytesMax ? null : await readBytes(file, { offset: lengthBytes, length: jsonBytes });
   const parsed = json === null ? undefined : parseJson(String(json));
   if (parsed === undefined) return fail('damaged');
-  const header = headerSchema.safeParse(parsed);
-  return header.success ? ok({ ...header.data, endsAt: lengthBytes + jsonBytes }) : fail('foreign');
+  const format = formatOf(recordingHeaderKind, parsed);
+  const migrated = migrate(recordingHeaderKind, parsed);
+  const header = migrated.ok ? headerSchema.safeParse(migrated.value) : null;
+  return header?.success ? ok({ ...header.data, endsAt: lengthBytes + jsonBytes, format }) : fail('foreign');
 }
 
 /** Returns null on a short read or an I/O error. */

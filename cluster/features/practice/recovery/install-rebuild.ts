@@ -2,8 +2,8 @@
  * Crash-safe installation of a rebuilt ensemble. A job stages all files, and renaming the folder commits
  * them.
  *
- *   rebuild.draft/    incomplete; discarded at startup
- *   rebuild/          committed; installation resumes after a crash
+ *   rebuild.draft/       incomplete; discarded at startup
+ *   rebuild/             committed; installation resumes after a crash
  *     ensemble.json      the new ensemble record
  *     <id>/              a member's new data directory
  */
@@ -18,13 +18,17 @@ import {
   archivePath,
   memberFolders,
 } from '#control/supervisor/data-folder.ts';
-import { type EnsembleRecord, readEnsembleFile } from '#control/supervisor/ensemble-file.ts';
+import {
+  type EnsembleRecord,
+  readEnsembleFile,
+  writeEnsembleFile,
+} from '#control/supervisor/ensemble-file.ts';
 import type { StartError } from '#control/supervisor/failures.ts';
 import { makeFolder } from '#control/supervisor/make-folder.ts';
-import { writeJson } from '#control/supervisor/write-json.ts';
 import { syncFolder } from '#engine/runtime/durable-file.ts';
 import { errorText } from '#i18n/error.ts';
 import { supervisorErrors } from '#i18n/messages/supervisor.en.ts';
+import { formerRebuildFolders } from '#migrations/data-folder.ts';
 
 const recordFile = 'ensemble.json';
 
@@ -35,14 +39,14 @@ export interface RebuildFolders {
 
 export function rebuildFolders(path: string): RebuildFolders {
   return {
-    draft: join(path, `rebuild.draft`),
+    draft: join(path, 'rebuild.draft'),
     ready: join(path, 'rebuild'),
   };
 }
 
 export function commitRebuild(path: string, record: EnsembleRecord): void {
   const { draft, ready } = rebuildFolders(path);
-  writeJson(join(draft, recordFile), record);
+  writeEnsembleFile(join(draft, recordFile), record);
   renameSync(draft, ready);
   syncFolder(path);
 }
@@ -55,6 +59,9 @@ export function finishRebuild(path: string): Result<EnsembleRecord | null, Start
   const { draft, ready } = rebuildFolders(path);
   try {
     rmSync(draft, { recursive: true, force: true });
+    rmSync(join(path, formerRebuildFolders.draft), { recursive: true, force: true });
+    const former = join(path, formerRebuildFolders.ready);
+    if (existsSync(former)) renameSync(former, ready);
     if (!existsSync(ready)) return ok(null);
     const record = readEnsembleFile(join(ready, recordFile));
     if (!record.ok)
@@ -77,9 +84,9 @@ function replaceRecord(path: string, record: EnsembleRecord): void {
   if (old.ok && old.value.clusterId !== record.clusterId) {
     const archive = join(path, `${archivePath('ensemble', Date.now())}.json`);
     makeFolder(dirname(archive));
-    writeJson(archive, old.value);
+    writeEnsembleFile(archive, old.value);
   }
-  writeJson(file, record);
+  writeEnsembleFile(file, record);
 }
 
 /** Idempotent. */

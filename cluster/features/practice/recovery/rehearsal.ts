@@ -81,7 +81,6 @@ export class OutageRehearsal {
   view(): RehearsalView {
     return {
       servers: this.source.servers.map(({ listed: _listed, ...server }) => server),
-      warnings: [],
       differences: [
         ...this.source.differences,
         rehearsalMessages.version({ version: this.#version }),

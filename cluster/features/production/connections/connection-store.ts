@@ -13,13 +13,14 @@ import { writeJson } from '#control/supervisor/write-json.ts';
 import { readTextFile, regularFile } from '#engine/runtime/text-file.ts';
 import { errorText } from '#i18n/error.ts';
 import { remoteMessages } from '#i18n/messages/remote.en.ts';
+import { connectionsKind } from '#migrations/home.ts';
 import { invalidConnection } from './failures.ts';
 import { pastedPasswordError, withoutSavedPassword } from './pasted-passwords.ts';
 
 const connectionsMax = 200;
 /** Enough for the maximum number of connections with the longest settings. */
 const fileBytesMax = 16 * 1024 * 1024;
-const fileSchema = z.object({ format: z.literal(1), connections: z.array(connectionView) });
+const storedFile = { ...connectionsKind, schema: z.object({ connections: z.array(connectionView) }) };
 
 export class ConnectionStore {
   readonly #file: string;
@@ -65,7 +66,7 @@ export class ConnectionStore {
   }
 
   #read(): Result<readonly ConnectionView[], ApiError> {
-    const read = readJson(this.#file, fileSchema, () => readTextFile(regularFile(this.#file), fileBytesMax));
+    const read = readJson(this.#file, storedFile, () => readTextFile(regularFile(this.#file), fileBytesMax));
     if (read.ok) return ok(read.value?.connections.map(withoutSavedPassword) ?? []);
     // Failing prevents the next save from overwriting the file.
     const { kind, what } = read.error;
@@ -76,7 +77,7 @@ export class ConnectionStore {
   #write<Value>(connections: readonly ConnectionView[], outcome: Value): Result<Value, ApiError> {
     try {
       makeFolder(dirname(this.#file));
-      writeJson(this.#file, { format: 1, connections });
+      writeJson(this.#file, storedFile, { connections });
       return ok(outcome);
     } catch (failure) {
       return fail(

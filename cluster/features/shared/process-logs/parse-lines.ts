@@ -1,5 +1,7 @@
 /** Parses process logs: Muster's JSON lines, Apache ZooKeeper's logback or log4j lines, and plain output. */
+
 import { type ProcessLogLevel, processLogLevels } from '#api/history/process-logs.ts';
+import { logLineText } from '#migrations/data-folder.ts';
 import { parseHeader } from './layouts.ts';
 
 interface ParsedLine {
@@ -54,22 +56,15 @@ function parsePlain(text: string): ParsedLine {
 function parseJson(line: string): ParsedLine | null {
   if (!line.startsWith('{"at":')) return null;
   try {
-    const fields: { at: string; level?: unknown; message?: unknown } = JSON.parse(line);
+    const fields: { at: string; level?: unknown } = JSON.parse(line);
     const at = Date.parse(fields.at);
     const level = processLogLevels.find((known) => known === fields.level);
     if (Number.isNaN(at) || level === undefined) return null;
-    const text = typeof fields.message === 'string' ? fields.message : describeFields(fields);
-    return { format: 'json', at, level, text };
+    return { format: 'json', at, level, text: logLineText(fields) };
   } catch {
     // A partly written line is shown as plain text.
     return null;
   }
-}
-
-/** Earlier versions wrote no `message`. */
-function describeFields({ at: _at, level: _level, event, ...values }: Record<string, unknown>): string {
-  const name = String(event).replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
-  return [name, ...Object.entries(values).map(([key, value]) => `${key}=${JSON.stringify(value)}`)].join(' ');
 }
 
 function parseApache(line: string): ParsedLine | null {

@@ -23,6 +23,8 @@ import { replaceFileWith } from '#engine/runtime/durable-file.ts';
 import { errorText } from '#i18n/error.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { backupMessages } from '#i18n/messages/backup.en.ts';
+import { backupHeaderKind } from '#migrations/data-folder.ts';
+import { migrate } from '#migrations/migrate.ts';
 import { backupGzipHeader, hasBackupMagic } from '#zookeeper-files/input/file-type.ts';
 import { decodeExtras, type Extras, encodeExtras } from './extra-fields.ts';
 
@@ -150,7 +152,9 @@ async function readHeader(path: string): Promise<FileHeader> {
 }
 
 function parseHeader(text: string): FileHeader {
-  const parsed = headerSchema.safeParse(parseJson(text));
+  const migrated = migrate(backupHeaderKind, parseJson(text));
+  if (!migrated.ok) throw new MalformedInput(migrated.error.problem);
+  const parsed = headerSchema.safeParse(migrated.value);
   if (parsed.success) return parsed.data;
   throw new MalformedInput(backupMessages.incompatibleVersion({ problem: localizeProblem(parsed.error) }));
 }

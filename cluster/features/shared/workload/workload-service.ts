@@ -156,7 +156,7 @@ export class WorkloadService {
     const lastOutage = seconds
       .slice(0, -1)
       .findLastIndex(({ probe, gap }) => probe === 'bad' || gap.toMs - gap.fromMs >= outageMinMs);
-    this.#discarded.failed += totals.failed ?? 0;
+    this.#discarded.failed += totals.failed;
     this.#discarded.unknown += totals.unknown;
     this.#setView({
       ...this.#view,

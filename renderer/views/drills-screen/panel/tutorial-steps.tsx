@@ -13,7 +13,6 @@ import { DiagnosisResult } from './diagnosis-section.tsx';
 const positions: Readonly<Record<TutorialStep['kind'], number>> = {
   begin: 1,
   watch: 2,
-  declare: 3,
   diagnose: 3,
   decide: 3,
   repair: 4,

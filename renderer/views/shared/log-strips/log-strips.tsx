@@ -64,7 +64,6 @@ export function LogStrips({ ensemble }: { readonly ensemble: EnsembleView }) {
       className="mx-3 shrink-0 pb-2 text-2xs"
       style={{ '--cell': `${cellRem}rem` } as CSSProperties}
     >
-      {/* The recordings of earlier releases have no terms. */}
       {columns.length > 0 && (
         <a
           href={routeHash({ screen: 'log', index: diverged?.from ?? null, member: null })}

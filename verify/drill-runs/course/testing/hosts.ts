@@ -80,7 +80,7 @@ stop) kill ${id === 2 ? '' : '-9 '}$(${findPid}) 2>/dev/null || { echo 'No serve
       `zk_pid() { ${findPid}; }`,
       `zk_text() { cat ${id === 3 ? '/dev/null' : 'log/zookeeper.log'}; }`,
       id === 1
-        ? 'zk_start() { sh manager start; }; zk_stop() { sh manager stop; }; OWN_STOP=own_zk_stop'
+        ? "START='sh manager start' OWN_STOP='sh manager stop'"
         : "START='sh manager start' STOP='sh manager stop'",
       // Loading the script twice must change nothing.
       `. ./${routineScript.fileName}; . ./${routineScript.fileName}`,

@@ -73,7 +73,7 @@ function scanOf(
     };
   });
   const record: EnsembleRecord = {
-    format: 2,
+    engine: 'raft',
     state: 'created',
     name: 'test',
     clusterId: cluster,

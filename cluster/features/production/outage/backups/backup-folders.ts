@@ -4,6 +4,7 @@ import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { z } from 'zod';
 import type { BackupTitle, RemoteBackup, RemoteBackupList } from '#api/recovery/backups.ts';
+import { keepInvalidFile } from '#control/supervisor/file-warnings.ts';
 import { makeFolder } from '#control/supervisor/make-folder.ts';
 import { readJson } from '#control/supervisor/read-json.ts';
 import { writeJson } from '#control/supervisor/write-json.ts';
@@ -11,6 +12,7 @@ import { syncFolder } from '#engine/runtime/durable-file.ts';
 import { readBackupHeader } from '#features/shared/tree-files/backup-format.ts';
 import { incompleteText } from '#features/shared/tree-files/incomplete-tree.ts';
 import { errorText } from '#i18n/error.ts';
+import { backupIndexKind } from '#migrations/home.ts';
 import { sourceKey, withoutLogin } from '../hosts/sources.ts';
 import { shortId } from '../repair-plan/losses.ts';
 
@@ -21,6 +23,7 @@ const indexEntry = z.object({
   /** The id of a saved connection, and the sources and identities of the servers. */
   keys: z.array(z.string()),
 });
+const indexFile = { ...backupIndexKind, schema: indexEntry };
 type IndexEntry = z.infer<typeof indexEntry>;
 
 const indexFolder = (home: string) => join(home, 'backups', 'index');
@@ -32,7 +35,10 @@ export const defaultFolder = (home: string, cluster: string): string => join(hom
 /** Each entry has its own file, because the backups of several clusters can run at once. */
 export function registerFolder(home: string, entry: IndexEntry): void {
   makeFolder(indexFolder(home));
-  writeJson(join(indexFolder(home), `${shortId(entry.folder, entry.cluster)}.json`), entry);
+  const file = join(indexFolder(home), `${shortId(entry.folder, entry.cluster)}.json`);
+  const previous = readJson(file, indexFile);
+  if (!previous.ok) keepInvalidFile(file, previous.error);
+  writeJson(file, indexFile, entry);
 }
 
 /** A backup gets its name only after it has been read back. */
@@ -68,7 +74,7 @@ export async function findBackups(home: string, keys: readonly string[]): Promis
   const lists: RemoteBackupList[] = [];
   for (const name of namesIn(indexFolder(home)).filter((it) => it.endsWith('.json'))) {
     const file = join(indexFolder(home), name);
-    const entry = readJson(file, indexEntry);
+    const entry = readJson(file, indexFile);
     if (!entry.ok) lists.push({ backups: [], unreadable: [{ name: file, problem: entry.error.problem }] });
     else if (entry.value?.keys.some((key) => wanted.includes(sourceKey(key))))
       lists.push(await listFolder(entry.value));

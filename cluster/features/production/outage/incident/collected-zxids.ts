@@ -2,19 +2,24 @@
  * Keeps the last zxid that a check or a recovery has found on each host, so that a later recovery notices older data
  * even without a text log. Throws system errors.
  */
+
 import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
+import { collectedZxidKind } from '#migrations/incident.ts';
 import { clusterIdOf } from '../backups/backup-folders.ts';
 import type { Host } from '../hosts/host.ts';
 import { olderDataLoss } from '../repair-plan/older-data.ts';
 import type { RepairSituation } from '../repair-plan/situation.ts';
 import { verificationFailures } from '../repair-plan/verification.ts';
-import { readDerived, writeDerived } from './progress.ts';
+import { readDerived, writeDerived } from './derived-file.ts';
 import type { RecoveryEnvironment } from './recovery-environment.ts';
 
 /** `accepted` has the ids of the last restore that a person has confirmed. The logs show it for a long time. */
-const record = z.object({ zxid: z.number(), atMs: z.number(), accepted: z.array(z.string()) });
+const record = {
+  ...collectedZxidKind,
+  schema: z.object({ zxid: z.number(), atMs: z.number(), accepted: z.array(z.string()) }),
+};
 
 interface Store {
   /** Muster's home. */
@@ -47,7 +52,7 @@ export function recordZxids(
     const isKept = before && (isLater(before, collectedAtMs) || (before.zxid >= zxid && !isVerified));
     const found = isKept ? before : { zxid, atMs: collectedAtMs ?? Date.now() };
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-    writeDerived(file, { ...found, accepted: accepted ?? before?.accepted ?? [] });
+    writeDerived(file, record, { ...found, accepted: accepted ?? before?.accepted ?? [] });
   }
 }
 

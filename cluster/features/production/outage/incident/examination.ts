@@ -5,11 +5,12 @@ import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { forConsole } from '#api/console-wording.ts';
 import type { IncidentPhase, IncidentPlan } from '#api/outage/incidents.ts';
 import { type PlanStep, planPhases, type RepairPlan } from '#api/outage/repair-plan.ts';
+import { storedText } from '#control/supervisor/write-json.ts';
 import { replaceFile } from '#engine/runtime/durable-file.ts';
-import { attachMessageKeys } from '#i18n/envelope.ts';
 import { type DisplayText, uniqueTexts } from '#i18n/message.ts';
 import { incidentMessages as messages } from '#i18n/messages/incident.en.ts';
 import { verdictMessages } from '#i18n/messages/verdict.en.ts';
+import { diagnosisKind } from '#migrations/incident.ts';
 import type { Examination } from '../diagnosis/analysis/analyze.ts';
 import type { DecisionOptions } from '../diagnosis/situation/plan-context.ts';
 import type { ChosenRepair } from '../repair-plan/choose-repair.ts';
@@ -77,7 +78,7 @@ export function saveExamination(
   }));
   mkdirSync(dirname(file), { recursive: true });
   const prefix = JSON.stringify(`${incident.folder.replaceAll(sep, '/')}/`).slice(1, -1);
-  replaceFile(file, JSON.stringify(attachMessageKeys({ ...diagnosis, causes })).replaceAll(prefix, ''));
+  replaceFile(file, storedText(diagnosisKind, { ...diagnosis, causes }).replaceAll(prefix, ''));
   const before = incident.progress.value;
   const isSamePlan =
     before.latest === latest && repair !== null && incident.state.planned?.id === planId(repair);

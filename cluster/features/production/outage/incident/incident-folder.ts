@@ -17,9 +17,10 @@ import { incidentChoices } from '#api/outage/incidents.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { withoutSecrets } from '#base/without-secrets.ts';
 import { type FolderLock, lockFolder } from '#control/supervisor/folder-lock.ts';
-import { replaceFile } from '#engine/runtime/durable-file.ts';
-import { errorText } from '#i18n/error.ts';
+import { readJson } from '#control/supervisor/read-json.ts';
+import { writeJson } from '#control/supervisor/write-json.ts';
 import { incidentErrors } from '#i18n/messages/incident.en.ts';
+import { incidentKind } from '#migrations/incident.ts';
 import { sourceKey } from '../hosts/sources.ts';
 import { shortId } from '../repair-plan/losses.ts';
 import { clientAccess } from '../runner/client-access.ts';
@@ -52,7 +53,6 @@ const baseline = z.object({
   givenUp: z.array(z.object({ from: z.number(), to: z.number() })).default([]),
 });
 const incidentState = baseline.extend({
-  version: z.literal(1),
   /** `sources` has the sources as the user typed them, and `hosts` as they were resolved. */
   sources: texts,
   hosts: texts,
@@ -137,6 +137,7 @@ const incidentState = baseline.extend({
 type IncidentState = z.infer<typeof incidentState>;
 
 const stateFile = 'incident.json';
+const progressName = 'progress.json';
 const privateFolder = { recursive: true, mode: 0o700 };
 
 export function takeLock(folder: string): Result<FolderLock, ApiError> {
@@ -162,7 +163,7 @@ export class Incident {
   private constructor(
     folder: string,
     state: IncidentState,
-    progress = new Progress(join(folder, 'progress.json')),
+    progress = new Progress(join(folder, progressName)),
   ) {
     this.folder = folder;
     this.#state = state;
@@ -191,7 +192,7 @@ export class Incident {
   static create(parent: string, state: Partial<IncidentState>, progress?: Progress): Incident {
     mkdirSync(parent, privateFolder);
     const folder = mkdtempSync(join(parent, `${new Date().toISOString().replace(/[-:]/g, '')}-`));
-    const incident = new Incident(folder, incidentState.parse({ version: 1 }), progress);
+    const incident = new Incident(folder, incidentState.parse({}), progress);
     incident.update({ ...state, owner: ownerOf(folder), createdAtMs: Date.now() });
     return incident;
   }
@@ -207,12 +208,13 @@ export class Incident {
 
   static read(folder: string): Result<Incident, ApiError> {
     const file = join(folder, stateFile);
-    if (!existsSync(file)) return fail(incidentErrors.notFound());
-    try {
-      return ok(new Incident(folder, incidentState.parse(JSON.parse(readFileSync(file, 'utf8')))));
-    } catch (failure) {
-      return fail(incidentErrors.unreadable({ file, problem: errorText(failure) }));
-    }
+    const read = readJson(file, { ...incidentKind, schema: incidentState });
+    if (!read.ok) return fail(incidentErrors.unreadable({ file, problem: read.error.problem }));
+    if (read.value === null) return fail(incidentErrors.notFound());
+    const progress = Progress.open(join(folder, progressName));
+    return progress.ok
+      ? ok(new Incident(folder, read.value, progress.value))
+      : fail(incidentErrors.unreadable({ file: join(folder, progressName), problem: progress.error }));
   }
 
   /** Only the holder of the lock may change an incident. Throws system errors. */
@@ -309,7 +311,7 @@ export class Incident {
 
   update(changes: Partial<IncidentState>): void {
     this.#state = { ...this.#state, ...changes };
-    replaceFile(join(this.folder, stateFile), `${JSON.stringify(this.#state, null, 2)}\n`);
+    writeJson(join(this.folder, stateFile), incidentKind, this.#state);
   }
 
   record(event: 'plan' | 'decision' | 'step' | 'command' | 'result', details: object): void {

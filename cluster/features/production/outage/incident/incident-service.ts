@@ -1,4 +1,5 @@
 /** The console's commands for incidents. It decides who may reach a host, and leaves the work to jobs. */
+
 import { mkdtempSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
@@ -20,7 +21,9 @@ import { secretEnvironment } from '#control/supervisor/secret-environment.ts';
 import { authorizeHosts } from '#features/shared/terminal/host-access.ts';
 import type { TerminalAccess } from '#features/shared/terminal/terminal-service.ts';
 import { incidentErrors } from '#i18n/messages/incident.en.ts';
+import { comparisonKind, diagnosisKind } from '#migrations/incident.ts';
 import { mayShareServer, parseSource } from '../hosts/sources.ts';
+import { readDerived, writeDerived } from './derived-file.ts';
 import { decisionsOf, diagnosisFile } from './examination.ts';
 import { Incident, takeLock } from './incident-folder.ts';
 import { type HostChanges, IncidentRuns, type RunOptions } from './incident-runs.ts';
@@ -28,13 +31,13 @@ import {
   connectionOfIncident,
   listIncidents,
   measureIncidents,
+  storedValues,
   valuesFile,
   viewOf,
 } from './incident-views.ts';
 import { incidentJobs } from './jobs.ts';
 import { localEnsembleOf } from './local-ensemble.ts';
 import { addFiles, leavePlan, type NextTask, recordDecision, tick } from './manual-work.ts';
-import { readDerived, writeDerived } from './progress.ts';
 import { readLastCheck } from './restart/last-check.ts';
 import { lastRestart, unfinishedRestart } from './restart/restart-incident.ts';
 
@@ -79,7 +82,10 @@ export class IncidentService implements ConsoleIncidents {
     'incident.restart': ({ onlyChecks, selection, ...input }) =>
       this.#collect({ ...input, id: null }, onlyChecks ? 'check' : 'restart', selection),
     'incident.diagnosis': async ({ id, collection }) => {
-      const diagnosis = readDerived(diagnosisFile(this.#folderOf(id), collection), outageDiagnosis);
+      const diagnosis = readDerived(diagnosisFile(this.#folderOf(id), collection), {
+        ...diagnosisKind,
+        schema: outageDiagnosis,
+      });
       return diagnosis === undefined ? fail(incidentErrors.outdated()) : ok(diagnosis);
     },
     'incident.compare': ({ id, collection }) =>
@@ -100,7 +106,7 @@ export class IncidentService implements ConsoleIncidents {
     'incident.tick': (input) => this.#change(input.id, (incident) => tick(incident, input)),
     'incident.fill': ({ id, values }) =>
       this.#with(id, ({ folder }) => {
-        writeDerived(valuesFile(folder), values);
+        writeDerived(valuesFile(folder), storedValues, { values });
         return ok(null);
       }),
     'incident.rehearse': ({ id, isStepwise }) =>
@@ -329,7 +335,8 @@ export class IncidentService implements ConsoleIncidents {
       ...earlierPaths.filter((it) => isPlanned && !it.endsWith('.jsonl') && !it.startsWith(join(path, '/'))),
     ];
     const file = diagnosisFile(folder, `${collection}.data-${collection === latest ? revision : 'final'}`);
-    const saved = readDerived(file, copiesComparison);
+    const stored = { ...comparisonKind, schema: copiesComparison };
+    const saved = readDerived(file, stored);
     if (saved !== undefined) return ok({ paths, comparison: saved });
     const temporaryFolder = mkdtempSync(join(folder, 'comparison-'));
     const survivor = (isPlanned ? decisionsOf(incident, {}).survivor : undefined) ?? null;
@@ -341,7 +348,7 @@ export class IncidentService implements ConsoleIncidents {
       )
       .finally(() => rm(temporaryFolder, removal));
     if (!compared.ok) return compared;
-    writeDerived(file, compared.value);
+    writeDerived(file, stored, compared.value);
     return ok({ paths, comparison: compared.value });
   }
 

@@ -1,7 +1,9 @@
 /** Describes the incidents in a folder for the console. */
+
 import { existsSync, statSync } from 'node:fs';
 import { lstat, readdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { z } from 'zod';
 import { forConsole } from '#api/console-wording.ts';
 import {
   type IncidentProgress,
@@ -14,15 +16,17 @@ import type { ConnectionView } from '#api/remote/connections.ts';
 import { tryFileOperation } from '#control/jobs/file-errors.ts';
 import { isFolderLocked } from '#control/supervisor/folder-lock.ts';
 import { incidentMessages as messages } from '#i18n/messages/incident.en.ts';
+import { placeholderValuesKind } from '#migrations/incident.ts';
 import { mayShareServer } from '../hosts/sources.ts';
+import { readDerived } from './derived-file.ts';
 import { Incident } from './incident-folder.ts';
 import type { IncidentRuns } from './incident-runs.ts';
 import { localEnsembleOf } from './local-ensemble.ts';
-import { readDerived } from './progress.ts';
 import { rehearsalFile, rehearsalProgress } from './start-rehearsal.ts';
 
 const listedMax = 200;
 
+export const storedValues = { ...placeholderValuesKind, schema: z.object({ values: placeholderValues }) };
 export const valuesFile = (folder: string): string => join(folder, 'values.json');
 
 /** The hosts also identify a connection that was renamed, or that the CLI was not given. */
@@ -115,7 +119,7 @@ export function viewOf(
     sudo: state.sudo,
     protectedName,
     choices: state.choices,
-    values: readDerived(valuesFile(folder), placeholderValues) ?? {},
+    values: readDerived(valuesFile(folder), storedValues)?.values ?? {},
     run,
     progress: run === 'none' ? atRest(real) : real,
     rehearsal:

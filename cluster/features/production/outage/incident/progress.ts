@@ -1,6 +1,5 @@
 /** What the console shows of an incident. Whichever process runs it saves each change, so that any other can read it. */
-import { existsSync, readFileSync } from 'node:fs';
-import type { z } from 'zod';
+
 import { forConsole } from '#api/console-wording.ts';
 import type { IncidentServer } from '#api/outage/incidents.ts';
 import {
@@ -11,11 +10,12 @@ import {
 } from '#api/outage/incidents.ts';
 import type { PlanPhase, PlanStep } from '#api/outage/repair-plan.ts';
 import { escapeControls } from '#base/command-text.ts';
-import { parseJson } from '#base/json.ts';
-import { replaceFile } from '#engine/runtime/durable-file.ts';
-import { attachMessageKeys } from '#i18n/envelope.ts';
+import { fail, ok, type Result } from '#base/result.ts';
+import { readJson } from '#control/supervisor/read-json.ts';
 import { type DisplayText, joinText, uniqueTexts } from '#i18n/message.ts';
 import { incidentMessages as messages } from '#i18n/messages/incident.en.ts';
+import { progressKind } from '#migrations/incident.ts';
+import { readDerived, writeDerived } from './derived-file.ts';
 
 const eventsMax = 500;
 const noticesMax = 10;
@@ -27,15 +27,7 @@ const statesAfter: Partial<Record<PlanStep['action'], IncidentServer['state']>> 
   wait: 'serving',
 };
 
-/**
- * Reads a result that the next diagnosis writes again. Returns undefined if the file is missing or has another
- * format.
- */
-export const readDerived = <Value>(file: string, schema: z.ZodType<Value>): Value | undefined =>
-  existsSync(file) ? schema.safeParse(parseJson(readFileSync(file, 'utf8'))).data : undefined;
-
-export const writeDerived = (file: string, value: object): void =>
-  replaceFile(file, JSON.stringify(attachMessageKeys(value)));
+const progressFile = { ...progressKind, schema: incidentProgress };
 
 export class Progress {
   readonly #file: string;
@@ -45,15 +37,24 @@ export class Progress {
     this.#file = file;
   }
 
+  /** Fails for the file of a newer version, so that no run continues its incident. */
+  static open(file: string): Result<Progress, DisplayText> {
+    const read = readJson(file, progressFile);
+    if (!read.ok && read.error.kind === 'newerFormat') return fail(read.error.problem);
+    const progress = new Progress(file);
+    if (read.ok) progress.#value = read.value ?? undefined;
+    return ok(progress);
+  }
+
   get value(): Readonly<IncidentProgress> {
-    this.#value ??= readDerived(this.#file, incidentProgress) ?? incidentProgress.parse({});
+    this.#value ??= readDerived(this.#file, progressFile) ?? incidentProgress.parse({});
     return this.#value;
   }
 
   update(changes: Partial<IncidentProgress>, event?: DisplayText): void {
     const added = event === undefined ? [] : [{ atMs: Date.now(), text: forConsole(event) }];
     this.#value = { ...this.value, ...changes, events: [...this.value.events, ...added].slice(-eventsMax) };
-    writeDerived(this.#file, this.#value);
+    writeDerived(this.#file, progressFile, this.#value);
   }
 
   begin(): void {

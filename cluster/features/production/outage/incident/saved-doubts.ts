@@ -3,22 +3,27 @@
  * sign of a doubt can vanish, as when `forceSync` is corrected, and an old log keeps its transactions after a decision.
  * Throws system errors.
  */
+
 import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
+import { doubtsKind } from '#migrations/incident.ts';
 import { heldBranches } from '../repair-plan/left-out.ts';
 import { importedIdOf } from '../repair-plan/losses.ts';
 import type { RepairSituation } from '../repair-plan/situation.ts';
 import { verificationFailures } from '../repair-plan/verification.ts';
+import { readDerived, writeDerived } from './derived-file.ts';
 import type { Incident } from './incident-folder.ts';
-import { readDerived, writeDerived } from './progress.ts';
 import type { RecoveryEnvironment } from './recovery-environment.ts';
 
 type Examine = RecoveryEnvironment['examine'];
 
 /** Each id has the zxid and the time of a transaction, so one file serves all ensembles. */
-const record = z.object({ doubted: z.array(z.string()), decided: z.array(z.string()) });
-type Saved = z.infer<typeof record>;
+const record = {
+  ...doubtsKind,
+  schema: z.object({ doubted: z.array(z.string()), decided: z.array(z.string()) }),
+};
+type Saved = z.infer<typeof record.schema>;
 
 const idsMax = 10_000;
 const merge = (...ids: readonly string[]) => [...new Set(ids)].slice(-idsMax);
@@ -58,7 +63,7 @@ export function withSavedDoubts(
     const next = withFindings(saved, examined.value.context);
     if (JSON.stringify(next) !== JSON.stringify(saved)) {
       mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-      writeDerived(file, next);
+      writeDerived(file, record, next);
     }
     return examined;
   };

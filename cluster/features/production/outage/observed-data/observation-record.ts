@@ -2,6 +2,7 @@
  * Stores what the saved connections have observed of an ensemble's data, so that every console, command and incident
  * compares with it. A record belongs to the servers and not to a connection, so an edit neither clears nor moves it.
  */
+
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -15,6 +16,7 @@ import { writeJson } from '#control/supervisor/write-json.ts';
 import { errorText } from '#i18n/error.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { remoteMessages } from '#i18n/messages/remote.en.ts';
+import { observationKind } from '#migrations/home.ts';
 import {
   areSameServers,
   identityOf,
@@ -54,7 +56,6 @@ const observer = z.object({ id: z.string(), name: z.string(), servers: z.string(
 type Observer = z.infer<typeof observer>;
 
 const content = z.object({
-  format: z.literal(1),
   identity: serverIdentity,
   /** The connection that has last changed the record, with the settings that it had then. */
   observer: observer.nullable().default(null),
@@ -68,10 +69,10 @@ const content = z.object({
   /** The last loss that a person has accepted, the time at which it was found, and the time of that decision. */
   accepted: z.object({ before: observation, foundAtMs: z.number(), atMs: z.number() }).nullable(),
 });
+const storedFile = { ...observationKind, schema: content };
 type Observed = z.infer<typeof content>;
 
 const nothing: Observed = {
-  format: 1,
   identity: noIdentity,
   observer: null,
   serverList: [],
@@ -95,7 +96,7 @@ function readableRecords(folder: string) {
     .filter((name) => name.endsWith('.json'))
     .map((name) => join(folder, name))
     .flatMap((file) => {
-      const stored = readJson(file, content);
+      const stored = readJson(file, storedFile);
       return stored.ok && stored.value !== null ? { file, stored: stored.value } : [];
     });
 }
@@ -153,7 +154,7 @@ export class ObservationRecord {
   /** The file is read on every call, because other processes also write it. */
   read(): Observed {
     if (this.#file !== null && this.#writeProblem === null) {
-      const stored = readJson(this.#file, content);
+      const stored = readJson(this.#file, storedFile);
       if (stored.ok) this.#value = stored.value ?? nothing;
       this.#readProblem = stored.ok ? null : stored.error.what;
     }
@@ -173,7 +174,7 @@ export class ObservationRecord {
     if (this.#file === null || this.#readProblem !== null) return;
     try {
       makeFolder(dirname(this.#file));
-      writeJson(this.#file, this.#value);
+      writeJson(this.#file, storedFile, this.#value);
       this.#writeProblem = null;
     } catch (failure) {
       this.#writeProblem = remoteMessages.writeFailed({ file: this.#file, problem: errorText(failure) });

@@ -23,6 +23,7 @@ import type { WorkloadTarget } from '#features/shared/workload/target.ts';
 import { WorkloadService } from '#features/shared/workload/workload-service.ts';
 import { errorText } from '#i18n/error.ts';
 import { gameDayMessages } from '#i18n/messages/game-day.en.ts';
+import { gameDayReportKind } from '#migrations/home.ts';
 import type { RemoteEnsemble } from '../remote-ensemble.ts';
 import { DowntimeMeter } from './downtime.ts';
 import { EventLog } from './event-log.ts';
@@ -145,7 +146,7 @@ export class GameDayRun {
     const reportFile = join(this.#folder, 'report.json');
     this.#outcome = { verdict, problem, leftover, reportFile };
     try {
-      if (this.#samples !== null) writeJson(reportFile, this.#report(this.#samples));
+      if (this.#samples !== null) writeJson(reportFile, gameDayReportKind, this.#report(this.#samples));
     } catch (failure) {
       const saveFailed = gameDayMessages.saveFailed({ problem: errorText(failure) });
       this.#outcome = { verdict, problem: problem ?? saveFailed, leftover, reportFile: null };

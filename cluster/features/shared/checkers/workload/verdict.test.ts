@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { finalState, ScriptedHistory } from './testing/history.ts';
 import { checkWorkload, type WorkloadEvidence } from './verdict.ts';
 
-const totals = { acknowledged: 0, unknown: 0, refused: 0, reads: 0 };
+const totals = { acknowledged: 0, unknown: 0, refused: 0, failed: 0, reads: 0 };
 
 function check(history: ScriptedHistory, evidence: Partial<WorkloadEvidence> = {}) {
   return checkWorkload(

@@ -53,13 +53,13 @@ export async function recognizeCluster(
   if (!zxid.ok) return zxid;
   const stats = await statsOf(
     target,
-    identities.flatMap(({ knownZnodes = [] }) => knownZnodes.map(({ path }) => path)),
+    identities.flatMap(({ knownZnodes }) => knownZnodes.map(({ path }) => path)),
   );
   if (!stats.ok) return stats;
   return ok((identity) => (zxid.value < identity.zxid ? 'other' : compareZnodes(identity, stats.value)));
 }
 
-function compareZnodes({ zxid, knownZnodes = [] }: Identity, stats: Stats): ClusterMatch {
+function compareZnodes({ zxid, knownZnodes }: Identity, stats: Stats): ClusterMatch {
   const isUnchanged = ({ path, czxid, ctimeMs }: KnownZnode) =>
     stats.get(path)?.czxid === czxid && stats.get(path)?.ctimeMs === ctimeMs;
   if (knownZnodes.some(isUnchanged)) return 'same';

@@ -1,18 +1,21 @@
 /** Keeps the result of the last check of each set of hosts. It holds no znode values. Throws system errors. */
+
 import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type RestartCheck, restartCheck } from '#api/outage/restart-check.ts';
 import { restartMessages as messages } from '#i18n/messages/restart.en.ts';
+import { restartCheckKind } from '#migrations/incident.ts';
 import { clusterIdOf, findBackups } from '../../backups/backup-folders.ts';
-import { readDerived, writeDerived } from '../progress.ts';
+import { readDerived, writeDerived } from '../derived-file.ts';
 
 const backupDaysMax = 2;
+const checkFile = { ...restartCheckKind, schema: restartCheck };
 
 const fileOf = (home: string, sources: readonly string[]) =>
   join(home, 'checks', `${clusterIdOf(sources)}.json`);
 
 export const readLastCheck = (home: string, sources: readonly string[]): RestartCheck | null =>
-  readDerived(fileOf(home, sources), restartCheck) ?? null;
+  readDerived(fileOf(home, sources), checkFile) ?? null;
 
 /** Adds the age of the last backup that has one of `backupKeys`. */
 export async function saveCheck(
@@ -29,6 +32,8 @@ export async function saveCheck(
   };
   const saved = days < backupDaysMax ? check : { ...check, risks: [...check.risks, risk] };
   mkdirSync(dirname(fileOf(home, sources)), { recursive: true, mode: 0o700 });
-  writeDerived(fileOf(home, sources), saved);
+  // This throws before the check of a newer version is replaced.
+  readLastCheck(home, sources);
+  writeDerived(fileOf(home, sources), checkFile, saved);
   return saved;
 }

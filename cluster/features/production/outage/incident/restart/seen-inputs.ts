@@ -2,16 +2,18 @@
  * Keeps what earlier checks saw each process use. A later check can then tell a file that was only rewritten from one
  * that changed, and knows settings that the server does not report. It holds no secrets. Throws system errors.
  */
+
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import { parseProperties, readProperties } from '#base/properties.ts';
+import { seenInputsKind } from '#migrations/incident.ts';
 import { clusterIdOf } from '../../backups/backup-folders.ts';
 import { changeFact } from '../../diagnosis/next-start/reported-changes.ts';
 import { readEntry, valuesOf } from '../../hosts/collection-files.ts';
 import { fileQuestion } from '../../start-inspection/host-files.ts';
 import type { StartCheck } from '../../start-inspection/inspect-start.ts';
-import { readDerived, writeDerived } from '../progress.ts';
+import { readDerived, writeDerived } from '../derived-file.ts';
 
 const seenInputs = z.record(
   z.string(),
@@ -20,14 +22,15 @@ const seenInputs = z.record(
     fingerprints: z.array(z.string()),
     settings: z.array(z.string()),
     /** The lines of the configuration for which a later one gives another value. */
-    replacedLines: z.array(z.string()).default([]),
-    questions: z.array(z.string()).default([]),
+    replacedLines: z.array(z.string()),
+    questions: z.array(z.string()),
     /** The time of the first pending edit that a check saw. A later edit of the same file hides it. */
     firstInputAt: z.string().optional(),
     /** The chain of the quorum's key store, while it was as the process had read it. */
     quorumCertificates: z.string().optional(),
   }),
 );
+const seenFile = { ...seenInputsKind, schema: z.object({ servers: seenInputs }) };
 
 const fingerprintsMax = 1_000;
 
@@ -38,7 +41,7 @@ export class SeenInputs {
 
   constructor(home: string, sources: readonly string[]) {
     this.#file = join(home, 'checks', `${clusterIdOf(sources)}.inputs.json`);
-    this.#seen = readDerived(this.#file, seenInputs) ?? {};
+    this.#seen = readDerived(this.#file, seenFile)?.servers ?? {};
   }
 
   /** Each one matches only on the host and for the process that gave it. */
@@ -68,7 +71,7 @@ export class SeenInputs {
   update(folder: string, names: readonly string[]): void {
     for (const name of names) this.#updateServer(name, join(folder, name));
     mkdirSync(dirname(this.#file), { recursive: true, mode: 0o700 });
-    writeDerived(this.#file, this.#seen);
+    writeDerived(this.#file, seenFile, { servers: this.#seen });
   }
 
   #updateServer(name: string, collection: string): void {

@@ -22,7 +22,15 @@ const created = (znode: string, digest = 'first') =>
   ({ path: znode, change: 'created', value: { digest, version: 0 } }) as const;
 
 async function committedWriter(...znodes: readonly string[]) {
-  const writer = new UndoWriter(folderWith(), { operation: 'import', path: '/', zxid: 5, isSingle: false });
+  const writer = new UndoWriter(folderWith(), {
+    operation: 'import',
+    path: '/',
+    zxid: 5,
+    isSingle: false,
+    connection: 'prod',
+    chroot: '',
+    knownZnodes: [],
+  });
   for (const znode of znodes) writer.save(created(znode));
   await writer.commit();
   return writer;

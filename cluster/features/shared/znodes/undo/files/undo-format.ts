@@ -17,6 +17,7 @@ import { z } from 'zod';
 import { type UndoSubject, undoSubject } from '#api/tree/write-impact.ts';
 import { znodePath } from '#api/tree/znode.ts';
 import { MalformedInput } from '#base/bytes.ts';
+import { parseJson } from '#base/json.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { isSystemError } from '#control/jobs/file-errors.ts';
 import { readLines, readRange } from '#engine/runtime/text-file.ts';
@@ -24,21 +25,22 @@ import { errorText } from '#i18n/error.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { backupMessages } from '#i18n/messages/backup.en.ts';
 import { bulkWriteMessages } from '#i18n/messages/bulk-write.en.ts';
+import { undoHeaderKind } from '#migrations/home.ts';
+import { migrate } from '#migrations/migrate.ts';
 
 const knownZnode = z.object({ path: znodePath, czxid: z.number(), ctimeMs: z.number() });
 export type KnownZnode = z.infer<typeof knownZnode>;
 
-/** Version 1 lacks the optional fields. */
 const undoHeader = undoSubject.extend({
   format: z.literal('muster-undo'),
-  version: z.literal([1, 2]),
+  version: z.literal(2),
   /** The address of each server, with the chroot and any SSH destination. */
   cluster: z.array(z.string()),
   /** The name of the connection that saved the file. */
-  connection: z.string().optional(),
-  chroot: z.string().optional(),
+  connection: z.string(),
+  chroot: z.string(),
   /** The znodes by which the cluster is recognized. */
-  knownZnodes: z.array(knownZnode).optional(),
+  knownZnodes: z.array(knownZnode),
   /** The values that the write puts below `to` are copies of those below `from`. */
   copies: z.object({ from: znodePath, to: znodePath }).optional(),
   /** The fingerprint of an imported file, by which a repetition of the import is recognized. */
@@ -96,9 +98,8 @@ const undoLine = z.union([
   z.strictObject({ sent: z.array(z.string()) }),
   /** `zxid` is the last transaction after the write, or null if the connection was lost. */
   z.strictObject({ end: z.literal(true), zxid: z.number().nullable() }),
-  undoHeader,
 ]);
-export type UndoLine = z.infer<typeof undoLine>;
+export type UndoLine = z.infer<typeof undoLine> | UndoHeader;
 
 /** The header has a few paths, which are far shorter in practice. */
 const headerBytesMax = 64 * 1024;
@@ -110,16 +111,12 @@ export function digestOf(data: Uint8Array | null): string {
   return data === null ? 'null' : createHash('sha256').update(data).digest('base64').slice(0, 22);
 }
 
-/** A file of version 1 has no name, so its addresses stand for the connection. */
-export const connectionOf = ({ connection, cluster }: UndoHeader): string => connection ?? cluster.join(',');
-
 export function readHeader(file: string): Result<UndoHeader, DisplayText> {
   try {
     const [text = ''] = readRange(file, 0, headerBytesMax).toString().split('\n', 1);
-    const header = parseLine(undoHeader, text);
-    return header === null ? fail(errorText(damagedAt(1))) : ok(header);
+    return ok(parseHeader(text));
   } catch (failure) {
-    if (!isSystemError(failure)) throw failure;
+    if (!isSystemError(failure) && !(failure instanceof MalformedInput)) throw failure;
     return fail(errorText(failure));
   }
 }
@@ -137,16 +134,25 @@ export async function readUndoLines(
   await readLines(file, { lineLengthMax, unpackedBytesMax: 0 }, (text, number) => {
     if (damaged !== null) throw damaged;
     if (!isWanted(text)) return;
-    const line = parseLine(undoLine, text);
+    const line = number === 1 ? parseHeader(text) : parseLine(text);
     if (line !== null) take(line);
     else if (/^\{"[se]/.test(text) || text.length < 3) damaged = damagedAt(number);
     else throw damagedAt(number);
   });
 }
 
-function parseLine<Line>(schema: z.ZodType<Line>, text: string): Line | null {
+/** Throws `MalformedInput`. */
+function parseHeader(text: string): UndoHeader {
+  const migrated = migrate(undoHeaderKind, parseJson(text));
+  if (!migrated.ok) throw new MalformedInput(migrated.error.problem);
+  const header = undoHeader.safeParse(migrated.value);
+  if (header.success) return header.data;
+  throw damagedAt(1);
+}
+
+function parseLine(text: string): UndoLine | null {
   try {
-    return schema.safeParse(JSON.parse(text)).data ?? null;
+    return undoLine.safeParse(JSON.parse(text)).data ?? null;
   } catch (failure) {
     if (failure instanceof SyntaxError) return null;
     throw failure;

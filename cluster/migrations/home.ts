@@ -1,0 +1,65 @@
+/** The stored kinds directly in Muster's home, and those of remote clusters. */
+import { changeItems, changeMapping, isMapping, withDefaults } from './mapping.ts';
+import type { StoredKind } from './migrate.ts';
+import { withPresentNames } from './stored-names.ts';
+
+export const connectionsKind: StoredKind = { migrations: [] };
+export const windowKind: StoredKind = { migrations: [] };
+export const engineChoiceKind: StoredKind = { migrations: [] };
+export const backupIndexKind: StoredKind = { migrations: [] };
+export const observationKind: StoredKind = { migrations: [withPresentNames] };
+export const gameDayReportKind: StoredKind = { migrations: [withPresentNames] };
+
+/** Format 1 is the list alone. */
+export const campaignsKind: StoredKind = {
+  migrations: [(list) => ({ campaigns: changeItems(list, (it) => withDefaults(it, { engine: 'raft' })) })],
+};
+
+/** Format 1 has these hidden charts although the user has not chosen them. */
+const formerDefaultCharts = 'entries,forwarded,connections';
+
+export function withPresentSettings(settings: unknown): unknown {
+  return changeMapping(settings, ({ metrics, ...others }) => {
+    if (metrics === undefined) return others;
+    const isDefault = isMapping(metrics) && String(metrics['hidden']) === formerDefaultCharts;
+    return { ...others, metrics: isDefault ? { ...metrics, hidden: null } : metrics };
+  });
+}
+
+export const preferencesKind: StoredKind = {
+  migrations: [
+    (file) => changeMapping(file, (it) => ({ ...it, settings: withPresentSettings(it['settings']) })),
+  ],
+};
+
+/** A password of format 1 may lack its SSH destination. It gets the one that its connection has now. */
+export function passwordsKind(sshOf: (connection: string) => string): StoredKind {
+  const bind = (passwords: object) =>
+    Object.fromEntries(
+      Object.entries(passwords).map(([id, it]) => [id, withDefaults(it, { ssh: sshOf(id) })]),
+    );
+  return {
+    migrations: [
+      (file) => changeMapping(file, (it) => ({ ...it, passwords: changeMapping(it['passwords'], bind) })),
+    ],
+  };
+}
+
+/** The header of version 1 identifies its cluster only by the addresses, each of which ends with the chroot. */
+export const undoHeaderKind: StoredKind = {
+  field: 'version',
+  migrations: [
+    (header) =>
+      changeMapping(header, (fields) => {
+        const addresses = [fields['cluster']].flat();
+        const chroot = /\/.*/.exec(String(addresses[0]))?.[0] ?? '';
+        return { connection: addresses.join(','), chroot, knownZnodes: [], ...fields };
+      }),
+  ],
+};
+
+/** The sets of ZooKeeper's jars that earlier versions downloaded, newest first. They need no second download. */
+export function formerJarSets(artifacts: readonly string[]): readonly (readonly string[])[] {
+  const withoutPrompt = artifacts.filter((name) => !name.startsWith('org.jline:'));
+  return [withoutPrompt, withoutPrompt.filter((name) => !/^(org\.eclipse\.jetty|com\.fasterxml)/.test(name))];
+}
