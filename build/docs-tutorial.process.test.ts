@@ -8,6 +8,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { assert, expect, it, onTestFinished } from 'vitest';
+import { escapePattern } from '#base/escape-pattern.ts';
 import { repositoryRoot } from './make.js';
 
 const outputTimeoutMs = 180_000;
@@ -23,7 +24,7 @@ function readSteps() {
 
 /** Numbers and spacing may differ from the page, and `…` matches any text. */
 function outputPattern(line: string): RegExp {
-  const escaped = line.trim().replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+  const escaped = escapePattern(line.trim());
   return new RegExp(escaped.replace(/\b\d+/g, '\\d+').replace(/ +/g, '\\s+').replaceAll('…', '.*'));
 }
 

@@ -73,7 +73,7 @@ const nodeLayer = (folder, imports, packages) => ({
 /** From the lowest layer to the highest. @type {readonly Layer[]} */
 export const layers = [
   { folder: 'cluster/i18n', runtime: 'pure', imports: [], packages: [] },
-  pureLayer('base', []),
+  pureLayer('base', [], ['@exodus/bytes', 'iconv-lite']),
   // Only this folder knows the names and shapes of earlier versions.
   pureLayer('migrations', []),
   pureLayer('api', [], ['zod']),
@@ -120,7 +120,7 @@ export const layers = [
       'client',
       'control/supervisor',
     ],
-    ['zod'],
+    ['cross-spawn', 'zod'],
   ),
 
   // The reader of Apache ZooKeeper's data files.
@@ -149,7 +149,7 @@ export const layers = [
       // These files of the comparison of copies use no storage internals.
       ...inGroup('features/shared/copies', ['doubt.ts', 'recovered-files.ts', 'restriction.ts']),
     ],
-    ['unbash', 'yaml', 'zod'],
+    ['cross-spawn', 'unbash', 'yaml', 'zod'],
   ),
   // Workers run in separate processes. They are the only part of a feature that may read storage internals.
   ...workers.map((folder) =>

@@ -4,10 +4,13 @@ import { decodeUtf8 } from './utf8.ts';
 /** Formats that the browser can both decompress and compress. */
 export type Compression = 'gzip' | 'zlib';
 
+/** RFC 1952. `start` needs the first two bytes. */
+export const isGzip = (start: Uint8Array): boolean => start[0] === 0x1f && start[1] === 0x8b;
+
 /** A match is only a guess until decompression succeeds. */
 export function detectCompression(bytes: Uint8Array): Compression | null {
-  // RFC 1952: the magic bytes, and deflate as the method.
-  if (bytes.length >= 18 && bytes[0] === 0x1f && bytes[1] === 0x8b && bytes[2] === 0x08) return 'gzip';
+  // A whole member has a header and a trailer, and deflate as its method.
+  if (isGzip(bytes) && bytes.length >= 18 && bytes[2] === 0x08) return 'gzip';
   return looksLikeZlib(bytes) ? 'zlib' : null;
 }
 

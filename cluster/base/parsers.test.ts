@@ -79,8 +79,9 @@ describe('a text file', () => {
   const chunkSizes = fc.integer({ min: 2, max: 40 });
   const encoders = fc.constantFrom<(text: string) => Uint8Array>(
     (text) => Buffer.from(text),
-    (text) => Buffer.from(text, 'utf16le'),
-    (text) => Buffer.from(text, 'utf16le').swap16(),
+    (text) => Buffer.from(`\ufeff${text}`),
+    (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
+    (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
   );
 
   function decode(bytes: Uint8Array, size: number): string {
@@ -92,11 +93,21 @@ describe('a text file', () => {
   }
 
   it('decodes the same for every encoding, line ending and chunk size', () => {
-    const styles = fc.tuple(encoders, fc.constantFrom('', '\ufeff'), fc.constantFrom('\n', '\r\n', '\r'));
-    forAll(fc.tuple(lines, styles, chunkSizes), ([content, [encode, mark, end], size]) => {
-      expect(decode(encode(mark + content.join(end)), size)).toBe(content.join('\n'));
+    const styles = fc.tuple(encoders, fc.constantFrom('\n', '\r\n', '\r'));
+    forAll(fc.tuple(lines, styles, chunkSizes), ([content, [encode, end], size]) => {
+      expect(decode(encode(content.join(end)), size)).toBe(content.join('\n'));
     });
   });
+
+  it.each(['/a\n/b', '/é\n/b'])(
+    'is rejected with the likely cause if %j is UTF-16 without a mark',
+    (text) => {
+      for (const bytes of [Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16()])
+        expect(() => decode(bytes, 40)).toThrow(
+          /line 1 .*UTF-16 without a byte order mark; save it as UTF-8/,
+        );
+    },
+  );
 
   it('is rejected with the number of the first invalid line', () => {
     forAll(fc.tuple(lines, chunkSizes), ([content, size]) => {

@@ -1,14 +1,16 @@
-/** Decodes users' text files, for the server, the CLI and the console: UTF-8 or UTF-16, with any line ends. */
+/** Decodes users' text files, for the server, the CLI and the console. */
 
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 import { baseMessages } from '#i18n/messages/base.en.ts';
 import { MalformedInput } from './bytes.ts';
 
-// Available on every supported runtime; pure folders compile without its types.
-declare class TextDecoder {
-  constructor(encoding: string, options?: { readonly fatal: boolean });
+interface Decoder {
   readonly encoding: string;
   decode(bytes: Uint8Array, options?: { readonly stream: boolean }): string;
 }
+
+// Available on every supported runtime; pure folders compile without its types.
+declare const TextDecoder: new (encoding: string, options?: { readonly fatal: boolean }) => Decoder;
 
 export class InputTooLarge extends MalformedInput {
   constructor(bytesMax: number) {
@@ -16,35 +18,33 @@ export class InputTooLarge extends MalformedInput {
   }
 }
 
-export function isGzip([first, second]: Uint8Array): boolean {
-  return first === 0x1f && second === 0x8b;
+/** UTF-8, unless the file starts with the byte order mark of UTF-16. The decoder drops the mark. */
+export function textDecoderFor(start: Uint8Array, options = { fatal: false }): Decoder {
+  return new TextDecoder(getBOMEncoding(start) ?? 'utf-8', options);
 }
 
-/** Detects UTF-16 by its byte order mark or by the zero byte of a leading ASCII character. */
-export function encodingOf([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
-  return (first === 0xfe && second === 0xff) || (first === 0 && second !== 0) ? 'utf-16be' : 'utf-8';
-}
+/** Replaces invalid bytes, so the result must not be stored. */
+export const previewText = (bytes: Uint8Array): string => textDecoderFor(bytes).decode(bytes);
 
 /** Decodes a file chunk by chunk. The first chunk must include the first two bytes. */
 export class TextFileDecoder {
-  #decoder: TextDecoder | null = null;
+  #decoder: Decoder | null = null;
   #line = 1;
   #isAfterCarriageReturn = false;
 
   /** Returns text with LF line ends. Throws `MalformedInput` that names the line. */
   decode(bytes: Uint8Array, isLast: boolean): string {
     const isFirst = this.#decoder === null;
-    this.#decoder ??= new TextDecoder(encodingOf(bytes), { fatal: true });
+    this.#decoder ??= textDecoderFor(bytes, { fatal: true });
     let text: string;
     try {
       text = this.#decoder.decode(bytes, { stream: !isLast });
     } catch {
       // A chunk may begin inside a character of the previous one.
       const lenient = new TextDecoder(this.#decoder.encoding).decode(bytes);
-      throw this.#invalid(isFirst ? lenient : lenient.replace(/^\ufffd{1,3}/, ''), '\ufffd');
+      throw this.#invalid(isFirst ? lenient : lenient.replace(/^\ufffd{1,3}/, ''), /[\0\ufffd]/);
     }
-    if (text.includes('\0')) throw this.#invalid(text, '\0');
+    if (text.includes('\0')) throw this.#invalid(text, /\0/);
     return this.#normalize(text);
   }
 
@@ -56,8 +56,10 @@ export class TextFileDecoder {
     return normalized;
   }
 
-  #invalid(text: string, character: string): MalformedInput {
-    this.#normalize(text.slice(0, Math.max(0, text.indexOf(character))));
-    return new MalformedInput(baseMessages.invalidEncoding({ line: this.#line }));
+  #invalid(text: string, character: RegExp): MalformedInput {
+    const at = Math.max(0, text.search(character));
+    this.#normalize(text.slice(0, at));
+    const describe = text[at] === '\0' ? baseMessages.nulInText : baseMessages.invalidEncoding;
+    return new MalformedInput(describe({ line: this.#line }));
   }
 }

@@ -3,6 +3,7 @@ import { type DraftSchema, type StoredDraft, storedDraft, storedFileDraft } from
 import { localizeProblem } from '#api/validation.ts';
 import { parseJson } from '#base/json.ts';
 import { Scope, type Stop } from '#base/scope.ts';
+import { loadEncoders } from '#base/text-encoders.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { bridgeMessages } from '#i18n/messages/bridge.en.ts';
 import { decodeBytes, encodeBytes } from '#renderer/format/bytes.ts';
@@ -88,6 +89,8 @@ function toStoredDraft({ base, content, view }: Draft): StoredDraft {
 async function restoreDrafts(store: Store, stored: readonly StoredDraft[]): Promise<void> {
   const drafts = new Map<string, Draft>();
   for (const { value, view, encoding, content } of stored) {
+    if (encoding !== undefined || (content.kind === 'text' && content.encoding !== undefined))
+      await loadEncoders();
     const base = { ...(await decodeZnodeValue(value)), encoding };
     const restored: Content =
       content.kind === 'text' ? content : { kind: 'bytes', bytes: decodeBytes(content.data) };

@@ -3,6 +3,7 @@
 import { readdirSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { escapePattern } from '#base/escape-pattern.ts';
 import { accessibilityViolations, hasChromium } from '#renderer/testing/chromium.ts';
 import { overrideInputs } from '#renderer/testing/command-inputs.ts';
 import { buttonOf, slowStep, untilVerified } from '#renderer/testing/incident-steps.ts';
@@ -81,9 +82,7 @@ async function diagnose(members: readonly string[], cause: string, setting?: str
 
 /** The terminal can wrap a command anywhere. */
 const endingWith = (command: string) =>
-  new RegExp(
-    `${[...command.replace(/\s/g, '')].map((letter) => `[${letter.replace(/[\\\]^]/, '\\$&')}]`).join('\\s*')}$`,
-  );
+  new RegExp(`${[...command.replace(/\s/g, '')].map(escapePattern).join('\\s*')}$`);
 
 async function decide(choice: RegExp): Promise<void> {
   await drillPanel().getByRole('button', { name: choice }).click();

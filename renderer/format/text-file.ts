@@ -1,6 +1,8 @@
 /** Reads a file that the user picked, with the same decoding as the server. */
+
+import { isGzip } from '#base/magic-bytes.ts';
 import { fail, ok, type Result } from '#base/result.ts';
-import { InputTooLarge, isGzip, TextFileDecoder } from '#base/text-format.ts';
+import { InputTooLarge, TextFileDecoder } from '#base/text-format.ts';
 
 export async function readTextFile(file: Blob, bytesMax: number): Promise<Result<string, string>> {
   try {

@@ -4,7 +4,8 @@
  */
 
 import { sameBytes } from '#base/bytes.ts';
-import { decodeText, encodeText, findUnencodable, type TextEncoding } from '#base/text-encodings.ts';
+import { encodeText, findUnencodable } from '#base/text-encoders.ts';
+import { decodeText, type TextEncoding } from '#base/text-encodings.ts';
 
 export type LineEnd = 'lf' | 'crlf';
 

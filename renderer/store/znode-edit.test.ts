@@ -1,9 +1,12 @@
 import { expect, it } from 'vitest';
+import { loadEncoders } from '#base/text-encoders.ts';
 import { utf8Bytes } from '#renderer/format/bytes.ts';
 import { contentBytes, detectContent, withText } from '#renderer/format/value-content.ts';
 import type { DecodedValue } from './decoded-value.ts';
 import { sampleStat } from './testing/samples.ts';
 import { changesEncoding, reduceDrafts } from './znode-edit.ts';
+
+await loadEncoders();
 
 const path = '/a';
 const base: DecodedValue = {

@@ -4,6 +4,7 @@ import { commands } from '#api/commands.ts';
 import type { DrillReport } from '#api/drills/drill-report.ts';
 import { textIn, unsafeKind } from '#api/drills/drills.ts';
 import { incidentCause } from '#api/drills/incident-causes.ts';
+import { escapePattern } from '#base/escape-pattern.ts';
 import type { Drill } from '#drills/drill-file.ts';
 import { durationMs } from '#drills/duration.ts';
 import { renderMarkdownReport } from '#drills/report/markdown-report.ts';
@@ -15,7 +16,7 @@ const identifiers = [...Object.keys(commands), ...incidentCause.options, ...unsa
   (name) => /[.A-Z]/.test(name),
 );
 const rawText = new RegExp(
-  String.raw`\b(?:${identifiers.join('|').replaceAll('.', '\\.')}|shell\.[a-z]\w+|undefined|null|NaN)\b|\$[a-z]\w*|\{\w+\}`,
+  String.raw`\b(?:${identifiers.map(escapePattern).join('|')}|shell\.[a-z]\w+|undefined|null|NaN)\b|\$[a-z]\w*|\{\w+\}`,
   'g',
 );
 

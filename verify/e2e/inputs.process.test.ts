@@ -167,3 +167,43 @@ describe('check', () => {
     );
   });
 });
+
+describe('text in which nothing can be read', () => {
+  const withoutMark = (text: string) => Buffer.from(text, 'utf16le');
+  const bindFailure = `2026-03-01 14:00:00,000 [myid:1] - ERROR [main:QuorumPeerMain@114] - Unexpected exception, exiting abnormally
+java.net.BindException: Address already in use
+`;
+
+  it.each([
+    ['diagnose', 2, bindFailure],
+    ['import', 1, '/wide=a=1'],
+    ['check --model register', 3, '{"process":0}'],
+    ['drill validate', 1, 'id: X01'],
+  ])('gives `muster %s` the exit code %i and the likely cause', async (command, code, text) => {
+    for (const bytes of [withoutMark(text), withoutMark(text).swap16(), Uint8Array.of(0, 1, 0x89, 2, 0xff)])
+      expect(await output(...command.split(' '), file('wide.yaml', bytes))).toMatch(
+        new RegExp(`^exit ${code}\n.*UTF-16 (?:text )?without a byte order mark.*save it as UTF-8`, 's'),
+      );
+  });
+
+  it('is diagnosed once it has its byte order mark', async () => {
+    const log = file('marked.log', withoutMark(`\ufeff${bindFailure}`).swap16());
+    expect(await output('diagnose', log)).toMatch(/^exit 1\n.*Address already in use/s);
+  });
+
+  it('is not imported if only one of its bytes is invalid', async () => {
+    const properties = file('latin.txt', Buffer.from('/latin=a=1\n/latin=b=café\n', 'latin1'));
+    expect(await output('import', properties)).toMatch(/^exit 1\n.*line 2 is not UTF-8/s);
+    expect(await output('get', '/latin')).toMatch(/^exit 1/);
+  });
+});
+
+it('writes, reads and finds a value in another encoding', async () => {
+  await home.json('create', '/price', '5 €', '--encoding', 'latin1');
+  expect((await home.run(['get', '/price'])).stdout).toEqual(Buffer.of(0x35, 0x20, 0x80));
+  expect(await output('get', '/price', '--encoding', 'latin1')).toBe('exit 0\n5 €');
+  expect(await output('find', '/', '€', '--encoding', 'latin1')).toContain('/price');
+  expect(await output('set', '/price', '订', '--encoding', 'latin1')).toMatch(
+    /^exit 2\n.*has no character "订"/,
+  );
+});

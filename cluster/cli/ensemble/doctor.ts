@@ -287,5 +287,7 @@ async function printDiagnosis(
   printResult(formatOf(options), { human: live?.human ?? '', json });
   if (fields.verdict === 'active' || fields.isVerified === false || isIncomplete || live?.hasProblems)
     process.exitCode = exitCodes.refused;
+  else if ([fields.inputs, fields.causes, fields.notes].every((it) => it.length === 0))
+    process.exitCode = exitCodes.usage;
   return ok(null);
 }

@@ -5,12 +5,14 @@ import { InvalidArgumentError } from 'commander';
 import { parseProperties } from '#base/properties.ts';
 import { publishedList } from '#base/published-list.ts';
 import { parseServerSetting } from '#base/server-setting.ts';
+import { previewText } from '#base/text-format.ts';
 
 /** ZooKeeper names a dynamic file after the version of its list. The file is expected beside the copy of `zoo.cfg`. */
 function readSettings(path: string): ReadonlyMap<string, string> {
   let text: string;
   try {
-    text = readFileSync(path, 'latin1');
+    // A comment may be in any encoding.
+    text = previewText(readFileSync(path));
   } catch (error) {
     throw new InvalidArgumentError(`Cannot read ${path} (${(error as NodeJS.ErrnoException).code}).`);
   }

@@ -7,7 +7,8 @@ import type { ZnodeAcl, ZnodeCreateMode } from '#api/tree/znode.ts';
 import { clientFrameBytesMax } from '#base/limits.ts';
 import { isValidPath, parentPath } from '#base/path.ts';
 import { fail, ok, type Result } from '#base/result.ts';
-import { decodeText, encodeText, findUnencodable, type TextEncoding } from '#base/text-encodings.ts';
+import { encodeText, findUnencodable, loadEncoders } from '#base/text-encoders.ts';
+import { decodeText, type TextEncoding } from '#base/text-encodings.ts';
 import { readBytes } from '#engine/runtime/text-file.ts';
 import { treeFileErrors } from '#i18n/messages/tree-file.en.ts';
 import { znodesErrors } from '#i18n/messages/znodes.en.ts';
@@ -103,7 +104,7 @@ interface CreateOptions extends DataOptions {
 }
 
 async function create(path: string, text: string | undefined, options: CreateOptions): Promise<void> {
-  const data = readData(path, text, options);
+  const data = await readData(path, text, options);
   if (!data.ok) {
     reportFailure(data.error, formatOf(options));
     return;
@@ -175,7 +176,7 @@ async function set(
   options: DataOptions & VersionOptions,
 ): Promise<void> {
   const data =
-    text === undefined && options.file === undefined ? fail(noData) : readData(path, text, options);
+    text === undefined && options.file === undefined ? fail(noData) : await readData(path, text, options);
   if (!data.ok) {
     reportFailure(data.error, formatOf(options));
     return;
@@ -249,14 +250,15 @@ async function remove(
 
 const noData = usageFailure('No value was specified.', 'Pass it as an argument or with --file.');
 
-function readData(
+async function readData(
   path: string,
   text: string | undefined,
   { file, connection, encoding = 'utf-8' }: DataOptions,
-): Result<EncodedBytes, CliFailure> {
+): Promise<Result<EncodedBytes, CliFailure>> {
   if (text !== undefined && file !== undefined) {
     return fail(usageFailure('The value was specified twice.', 'Use either an argument or --file.'));
   }
+  if (encoding !== 'utf-8') await loadEncoders();
   const lacking = findUnencodable(text ?? '', encoding);
   if (lacking !== null)
     return fail(usageFailure(`${encoding} has no character "${lacking}".`, 'Choose another encoding.'));

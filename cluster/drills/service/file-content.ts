@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { gunzipSync, inflateRawSync } from 'node:zlib';
+import { isGzip } from '#base/magic-bytes.ts';
 
 /** The start of a file's data, and its length and hash. A log that has grown since still begins with the same data. */
 export interface Fingerprint {
@@ -42,10 +43,9 @@ export function contains(content: Buffer, { head, length, hash }: Fingerprint): 
 export function contentsOf(path: string): readonly Buffer[] {
   const bytes = readBytes(path);
   if (bytes === null) return [];
-  const magic = bytes.toString('hex', 0, 8);
-  if (magic.startsWith('1f8b'))
-    return unlessDamaged(() => gunzipSync(bytes, { maxOutputLength: contentBytesMax }));
+  if (isGzip(bytes)) return unlessDamaged(() => gunzipSync(bytes, { maxOutputLength: contentBytesMax }));
   if (bytes.subarray(0, 4).equals(zipEntry)) return [bytes, ...inflateEntries(bytes)];
+  const magic = bytes.toString('hex', 0, 8);
   const program = Object.entries(decompressors).find(([start]) => magic.startsWith(start))?.[1];
   if (program === undefined) return [bytes];
   const { status, stdout } = spawnSync(program, ['-dc'], {

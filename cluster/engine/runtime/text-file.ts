@@ -10,7 +10,8 @@ import {
 } from 'node:fs';
 import { createGunzip, gunzipSync } from 'node:zlib';
 import { MalformedInput } from '#base/bytes.ts';
-import { InputTooLarge, isGzip, TextFileDecoder } from '#base/text-format.ts';
+import { isGzip } from '#base/magic-bytes.ts';
+import { InputTooLarge, TextFileDecoder } from '#base/text-format.ts';
 import { baseMessages } from '#i18n/messages/base.en.ts';
 
 /** Returns the text with LF line ends; 0 is standard input. The limit also applies after decompression. */

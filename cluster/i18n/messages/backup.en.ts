@@ -34,7 +34,8 @@ export const backupMessages = defineMessages('backup', {
     'it is a JSON array, not a ZooKeeper snapshot; use `muster import` for exports of ZooNavigator',
   fileIsText: 'it is a text file, not a ZooKeeper snapshot; use `muster import` for exports and zkui files',
   fileIsEmpty: 'the file is empty',
-  unknownFileType: 'it is not a ZooKeeper snapshot, a Muster backup or a text export',
+  unknownFileType:
+    'it is not a ZooKeeper snapshot, a Muster backup or a text export; if it is UTF-16 text without a byte order mark, save it as UTF-8',
   logCompacted: 'the log is compacted up to entry {index}',
   notRegularFile: 'not a regular file or folder',
   noAdminPort: 'no member has an admin port',

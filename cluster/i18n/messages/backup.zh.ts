@@ -34,7 +34,8 @@ export const backup: Translation<typeof backupMessages> & ErrorTranslation<typeo
   fileIsJsonArray: '这是 JSON 数组，不是 ZooKeeper 快照；ZooNavigator 的导出文件请使用 `muster import`',
   fileIsText: '这是文本文件，不是 ZooKeeper 快照；导出文件和 zkui 文件请使用 `muster import`',
   fileIsEmpty: '文件为空',
-  unknownFileType: '它不是 ZooKeeper 快照、Muster 备份或文本导出文件',
+  unknownFileType:
+    '它不是 ZooKeeper 快照、Muster 备份或文本导出文件；如果它是没有字节顺序标记的 UTF-16 文本，请将其另存为 UTF-8',
   logCompacted: '条目 {index} 及之前的日志已压缩',
   notRegularFile: '它既不是文件也不是文件夹',
   noAdminPort: '没有成员开放管理端口',

@@ -13,6 +13,8 @@ export const baseMessages = defineMessages('base', {
   days: '{days} d',
   inputTooLarge: 'it exceeds the limit of {size} MiB',
   invalidEncoding: 'line {line} is not UTF-8 text; save the file as UTF-8',
+  nulInText:
+    'line {line} has a NUL character, so the file is probably binary, or UTF-16 without a byte order mark; save it as UTF-8',
   notRegularFile: 'it is not a regular file',
   lineTooLong: 'line {line} is longer than {length} characters',
   decompressionFailed: 'it cannot be decompressed: {reason}',

@@ -14,6 +14,8 @@ export const base: Translation<typeof baseMessages> = {
   days: '{days} 天',
   inputTooLarge: '超过 {size} MiB 的上限',
   invalidEncoding: '第 {line} 行不是 UTF-8 文本；请将文件另存为 UTF-8',
+  nulInText:
+    '第 {line} 行含有 NUL 字符，因此该文件可能是二进制文件，或是没有字节顺序标记的 UTF-16；请将其另存为 UTF-8',
   notRegularFile: '它不是普通文件',
   lineTooLong: '第 {line} 行超过 {length} 个字符',
   decompressionFailed: '无法解压：{reason}',

@@ -211,7 +211,8 @@ export const diagnosisMessages = defineMessages('diagnosis', {
     'The part after line {line} was not understood, because an export or a reversed or wrapped log is limited to {limit} MiB. Provide the plain log or a shorter period.',
   tooManyParticipants:
     'It was not analysed, because the evidence has more than {limit} servers and clients. Diagnose it separately.',
-  binaryFile: 'It is a binary file, and not a snapshot or transaction log.',
+  binaryFile:
+    'It is binary, and not a snapshot or transaction log. If it is UTF-16 text without a byte order mark, save it as UTF-8.',
   emptyFile: 'It is empty.',
   notRegularFile: 'It is not a regular file.',
   unreadable: 'It cannot be read to its end: {problem}.',

@@ -191,7 +191,8 @@ export const diagnosis: Translation<typeof diagnosisMessages> & ErrorTranslation
   restNotUnderstood:
     '第 {line} 行之后的部分未能识别，因为导出、倒序或折行的日志最多为 {limit} MiB。请提供原始日志或更短的时间段。',
   tooManyParticipants: '证据中的服务器和客户端超过 {limit} 个，因此未分析此文件。请单独诊断。',
-  binaryFile: '它是二进制文件，且不是快照或事务日志。',
+  binaryFile:
+    '它是二进制文件，且不是快照或事务日志。如果它是没有字节顺序标记的 UTF-16 文本，请将其另存为 UTF-8。',
   emptyFile: '它是空文件。',
   notRegularFile: '它不是普通文件。',
   unreadable: '无法读到它的末尾：{problem}。',

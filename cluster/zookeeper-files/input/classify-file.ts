@@ -1,6 +1,6 @@
 /** Decides from its name and first bytes whether a file is a server's data, may hide such data, or is unrelated. */
 
-import { encodingOf } from '#base/text-format.ts';
+import { previewText } from '#base/text-format.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { copiesMessages as messages } from '#i18n/messages/copies.en.ts';
 import { fileHeaderBytes } from '#zookeeper-files/format/txn-log.ts';
@@ -45,7 +45,7 @@ export function unreadProblem({ name, head }: FileStart): DisplayText | null {
   // The output of a failed `ssh` is usually named after its server.
   if (head.length === 0)
     return isArchive || /^(?!log\.).*(?:\d|\.gz$)/.test(file) ? messages.emptyArchive : null;
-  const text = new TextDecoder(encodingOf(head)).decode(head);
+  const text = previewText(head);
   if (encodedStarts.some((start) => text.startsWith(start))) return messages.encodedArchive;
   if (!isText(text)) return messages.unknownFormat;
   return isArchive && !/\.(?:sha\d*(?:sum)?|md5|asc|log|err|txt)$/.test(file) ? messages.textArchive : null;

@@ -1,6 +1,6 @@
 /** Identifies a file by its first bytes, so that the wrong type is rejected early with specific advice. */
 
-import { encodingOf } from '#base/text-format.ts';
+import { previewText } from '#base/text-format.ts';
 import { readChunks } from '#engine/runtime/text-file.ts';
 import { backupMessages } from '#i18n/messages/backup.en.ts';
 
@@ -30,7 +30,7 @@ export async function fileTypeOf(file: string): Promise<'snapshot' | keyof typeo
       start.toString('latin1', index, index + magic.length) === magic;
     const type = dataTypeOf(start);
     if (type !== null) return type;
-    const text = new TextDecoder(encodingOf(start)).decode(start.subarray(0, 512));
+    const text = previewText(start.subarray(0, 512));
     const isBinary = text.includes('\0');
     if (archiveMagic.some((magic) => has(magic)) || (isBinary && has('ustar', tarMagicOffset)))
       return 'archive';

@@ -5,6 +5,7 @@ import { readdir, realpath, stat } from 'node:fs/promises';
 import { isAbsolute, join, relative, sep } from 'node:path';
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
+import { isGzip } from '#base/magic-bytes.ts';
 import { closeFile } from '#engine/runtime/text-file.ts';
 import { errorText } from '#i18n/error.ts';
 import type { DisplayText } from '#i18n/message.ts';
@@ -131,14 +132,14 @@ async function unpack(input: Omit<Source, 'head'>, depth: number, visitor: Sourc
     const source = await peek(input, iterator, depth === 0 && !isUnrelated(name));
     const start = source.head.toString('latin1');
     const [format] = Object.entries(otherCompressions).find(([, magic]) => magic.test(start)) ?? [];
-    const isGzip = start.startsWith('\x1f\x8b') && !/(?:^|[/:])snapshot\.[\da-f]+\.gz$/.test(name);
+    const isCompressed = isGzip(source.head) && !/(?:^|[/:])snapshot\.[\da-f]+\.gz$/.test(name);
     const isZip = start.startsWith('PK\x03\x04') && !name.endsWith('.jar');
     const isTar = start.startsWith('ustar', tarMagicOffset);
     if (format !== undefined) visitor.reject(name, messages.otherCompression({ format }));
-    else if (!isGzip && !isZip && !isTar) await visitor.read(source);
-    else if (depth >= inputLimits.archiveDepth + (isGzip ? 1 : 0))
+    else if (!isCompressed && !isZip && !isTar) await visitor.read(source);
+    else if (depth >= inputLimits.archiveDepth + (isCompressed ? 1 : 0))
       visitor.reject(name, messages.nestedTooDeeply({ limit: inputLimits.archiveDepth }));
-    else if (isGzip)
+    else if (isCompressed)
       await unpack({ name, path: null, chunks: gunzip(source.chunks) }, depth + 1 / 8, visitor);
     else
       for await (const entry of isZip ? zipEntries(source, visitor) : tarFiles(source, visitor))

@@ -9,8 +9,8 @@ import { epochOf, epochZxids, lastTransaction } from '#api/history/log-ranges.ts
 import { MalformedInput } from '#base/bytes.ts';
 import { hex, type Zxid, zxid } from '#base/ids.ts';
 import { termSafetyMargin } from '#base/limits.ts';
+import { isGzip } from '#base/magic-bytes.ts';
 import { quotaPath, rootPath, systemPath } from '#base/path.ts';
-import { isGzip } from '#base/text-format.ts';
 import { UnusableFile, withFileContext, withFileContextSync } from '#control/jobs/unusable-file.ts';
 import { decompress, readChunks, readRange, regularFile } from '#engine/runtime/text-file.ts';
 import { openAcl } from '#engine/store/acl.ts';

@@ -229,6 +229,7 @@ describe('a value in another encoding', () => {
     await open('#/znodes/app/a%253Ab');
     expect(screen.getByText('Decoded name').nextSibling?.textContent).toBe('a:b');
     fireEvent.change(screen.getByRole('combobox', { name: 'Encoding' }), { target: { value: 'gbk' } });
+    await screen.findByDisplayValue('GBK');
     await click('Edit');
     await typeNewData('订😀');
     screen.getByText(/has no character “😀”/);

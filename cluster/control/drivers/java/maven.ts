@@ -1,5 +1,4 @@
 /** Downloads pinned jars with the user's Maven, so that their mirrors, proxies and credentials apply. */
-import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
@@ -7,6 +6,7 @@ import { mkdir, mkdtemp, readdir, rename, rm, writeFile } from 'node:fs/promises
 import { dirname, join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { stripVTControlCharacters } from 'node:util';
+import crossSpawn from 'cross-spawn';
 import type { ApiError } from '#api/errors.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { killWindowsTree } from '#control/supervisor/process-identity.ts';
@@ -79,16 +79,13 @@ export function findJars(home: string, set: JarSet): string | null {
 
 async function runMaven(maven: string, cwd: string, options: FetchOptions): Promise<void> {
   const { signal, scope = searchScope(), java, timeoutMs = defaultTimeoutMs } = options;
-  // Windows runs batch files only through a shell. The arguments are constants.
-  const shell = process.platform === 'win32';
-  const child = spawn(shell ? `"${maven}"` : maven, mavenArguments, {
+  const child = crossSpawn.spawn(maven, mavenArguments, {
     cwd,
     env: {
       MAVEN_OPTS: '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC',
       ...scope.env,
       ...(java && { JAVA_HOME: dirname(dirname(java)) }),
     },
-    shell,
     windowsHide: true,
   });
   killWithParent(child);
@@ -106,7 +103,8 @@ async function runMaven(maven: string, cwd: string, options: FetchOptions): Prom
     if (code !== 0) throw new Error(problem || `mvn: ${code ?? child.signalCode}`);
   } catch (error) {
     // On Windows the child is cmd.exe, and Maven's JVM would outlive it.
-    if (shell && child.exitCode === null && child.pid !== undefined) killWindowsTree(child.pid);
+    if (process.platform === 'win32' && child.exitCode === null && child.pid !== undefined)
+      killWindowsTree(child.pid);
     child.kill('SIGKILL');
     if (signal?.aborted) throw new LocalizedError(javaMessages.cancelled);
     throw timeout.aborted ? new LocalizedError(javaMessages.timedOut({ seconds: timeoutMs / 1000 })) : error;

@@ -5,6 +5,7 @@ import { type Context, createContext, Script } from 'node:vm';
 import { unzipSync } from 'node:zlib';
 import type { ApiError } from '#api/errors.ts';
 import type { SearchHit, SearchRequest } from '#api/tree/tree-operations.ts';
+import { escapePattern } from '#base/escape-pattern.ts';
 import { detectCompression, hasOtherCompression } from '#base/magic-bytes.ts';
 import { decodePercent, storedOffset } from '#base/percent-encoding.ts';
 import { decodeLeniently, type TextEncoding } from '#base/text-encodings.ts';
@@ -51,7 +52,7 @@ export function createMatcher(query: Query, onCompressed?: (path: string) => voi
 }
 
 function patternOf({ text, syntax, matchCase }: Query): RegExp {
-  const source = syntax === 'pattern' ? text : text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
+  const source = syntax === 'pattern' ? text : escapePattern(text);
   return new RegExp(source, matchCase ? 'm' : 'im');
 }
 

@@ -4,6 +4,7 @@ import { useMemo } from 'react';
 import type { PastZnode } from '#api/history/past-operations.ts';
 import type { TreeSource } from '#api/recovery/backups.ts';
 import { escapeControls } from '#base/command-text.ts';
+import { decodeBytes, strictUtf8 } from '#renderer/format/bytes.ts';
 import { lineDiff } from '#renderer/format/line-diff.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { DiffView } from '#renderer/ui/diff-view.tsx';
@@ -41,7 +42,7 @@ function ValueDiff({
 }) {
   const t = useTranslate();
   const { bytes } = useFormats();
-  const [beforeText, afterText] = useMemo(() => [decodeText(before), decodeText(after)], [before, after]);
+  const [beforeText, afterText] = useMemo(() => [textOf(before), textOf(after)], [before, after]);
   const lines = useMemo(
     () =>
       beforeText === null || afterText === null ? null : lineDiff({ before: beforeText, after: afterText }),
@@ -75,17 +76,12 @@ function ValueDiff({
 }
 
 /** Returns null for binary or oversized data, and an empty string for a missing znode. */
-function decodeText(znode: PastZnode | null): string | null {
+function textOf(znode: PastZnode | null): string | null {
   if (znode === null) return '';
   if (znode.data === null) return null;
-  const bytes = Uint8Array.from(atob(znode.data.base64), (character) => character.charCodeAt(0));
-  try {
-    const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-    // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters identify binary data.
-    return /[\u0000-\u0008\u000e-\u001f]/.test(text) ? null : text;
-  } catch {
-    return null;
-  }
+  const text = strictUtf8(decodeBytes(znode.data));
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters identify binary data.
+  return text === null || /[\u0000-\u0008\u000e-\u001f]/.test(text) ? null : text;
 }
 
 function aclText(znode: PastZnode | null): string {

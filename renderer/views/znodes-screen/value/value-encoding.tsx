@@ -1,5 +1,6 @@
 /** The encoding in which the Znodes screen reads and edits a value. It is never guessed. */
-import { createContext, type ReactNode, useContext, useState } from 'react';
+import { createContext, type ReactNode, useContext, useMemo, useState } from 'react';
+import { loadEncoders } from '#base/text-encoders.ts';
 import { decodeText, encodingNames, type TextEncoding, textEncodings } from '#base/text-encodings.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { DecodedValue } from '#renderer/store/decoded-value.ts';
@@ -16,7 +17,16 @@ const ChoiceContext = createContext<readonly [Choice | null, (choice: Choice) =>
 ]);
 
 export function EncodingProvider({ children }: { readonly children: ReactNode }) {
-  return <ChoiceContext value={useState<Choice | null>(null)}>{children}</ChoiceContext>;
+  const [choice, setChoice] = useState<Choice | null>(null);
+  const value = useMemo(() => {
+    // The screen's error boundary shows a failure to load.
+    const rethrow = (failure: unknown) =>
+      setChoice(() => {
+        throw failure;
+      });
+    return [choice, (next: Choice) => void loadEncoders().then(() => setChoice(next), rethrow)] as const;
+  }, [choice]);
+  return <ChoiceContext value={value}>{children}</ChoiceContext>;
 }
 
 /** The last choice applies to its znode, and to other values that are valid in that encoding but not in UTF-8. */

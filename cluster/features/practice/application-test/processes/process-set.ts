@@ -2,13 +2,12 @@
 
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once, setMaxListeners } from 'node:events';
-import { statSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import crossSpawn from 'cross-spawn';
 import type { StopAsync } from '#base/scope.ts';
 import type { OutputLog, OutputTail } from './output.ts';
 import { expand, type RoundResources, variablesOf } from './placeholders.ts';
 import { endProcessesOf, hasProcessGroups, startWatched } from './watchdog.ts';
-import { type Launch, windowsLaunch } from './windows-command.ts';
 
 /** The pipes of an ended process can still hold its last lines. */
 const lastLinesMs = 200;
@@ -50,12 +49,12 @@ export class ProcessSet {
     this.signal.throwIfAborted();
     const resources = { ...this.resources, connect: connect ?? this.resources.connect };
     const shell = typeof command === 'string';
-    const words = [command].flat().map((word) => expand(word, resources, instance));
-    const { program, args, windowsVerbatimArguments } = launchOf(words, shell);
+    const [program = '', ...args] = [command].flat().map((word) => expand(word, resources, instance));
+    // On Windows, cross-spawn can start a batch file, but would report a shell's exit code 1 as a missing program.
+    const start = shell ? spawn : crossSpawn.spawn;
     const watched = startWatched(() =>
-      spawn(program, args, {
+      start(program, args, {
         shell,
-        windowsVerbatimArguments,
         detached: hasProcessGroups,
         // The input stays open, because some programs end with it.
         stdio: 'pipe',
@@ -96,13 +95,6 @@ export class ProcessSet {
     await Promise.all([...this.#stops].map((stop) => stop()));
     return endProcessesOf(this.resources.folder);
   }
-}
-
-function launchOf(words: readonly string[], isShell: boolean): Launch {
-  const [program = '', ...args] = words;
-  if (process.platform !== 'win32' || isShell) return { program, args, windowsVerbatimArguments: false };
-  const isFile = (path: string) => statSync(path, { throwIfNoEntry: false })?.isFile() === true;
-  return windowsLaunch(words, { env: process.env, isFile });
 }
 
 /** Electron removes these variables of Node, so the launcher of the installed app also passes them under other names. */

@@ -10,7 +10,6 @@ import { OutputLog, OutputTail } from './output.ts';
 import { createResources, expand, findUnknownInstance, variablesOf } from './placeholders.ts';
 import { callerEnvironment, ProcessSet } from './process-set.ts';
 import { InvariantMonitor, runCommand, runProbe } from './shell-commands.ts';
-import { windowsLaunch } from './windows-command.ts';
 
 const { signal } = new AbortController();
 const patiently = { timeout: 15_000, interval: 20 };
@@ -67,17 +66,6 @@ it('keeps a limited tail of the output, without terminal sequences', async () =>
   stream.end(`${'old\n'.repeat(1_000)}\u001b[31mred\u001b[0m\r\n${'x'.repeat(100_000)}`);
   await new Promise((resolve) => stream.once('close', resolve));
   expect([tail.lines.length, ...tail.lines.slice(-2)]).toEqual([20, '[1] red', `[1] ${'x'.repeat(296)}…`]);
-});
-
-it('starts a batch file through cmd.exe, and any other program directly', () => {
-  const files = ['C:\\my tools\\mvn', 'C:\\my tools\\mvn.CMD', 'C:\\jdk\\java.EXE'];
-  const host = { env: { PATH: 'C:\\jdk;C:\\my tools' }, isFile: (path: string) => files.includes(path) };
-  expect(windowsLaunch(['mvn', 'a&b', 'C:\\x\\'], host)).toEqual({
-    program: 'cmd.exe',
-    args: ['/d', '/s', '/c', String.raw`"C:\my^ tools\mvn.CMD ^"a^&b^" ^"C:\x\\^""`],
-    windowsVerbatimArguments: true,
-  });
-  expect(windowsLaunch(['java', 'a&b'], host)).toMatchObject({ program: 'java', args: ['a&b'] });
 });
 
 it('restores the variables that Electron has removed', () => {

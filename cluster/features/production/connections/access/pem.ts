@@ -2,15 +2,13 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { MalformedInput } from '#base/bytes.ts';
 import { derTags } from '#base/der.ts';
+import { previewText } from '#base/text-format.ts';
 import { DerValue } from './der.ts';
 import { type KeyStore, type StoreAccess, WrongPassphrase } from './key-store.ts';
 
 export function readPemOrDer(bytes: Buffer, { passphrase, wantsKeys }: StoreAccess): KeyStore {
-  // Windows tools may write UTF-16, and text that was copied from a YAML file is indented.
-  const text = bytes
-    .toString('latin1')
-    .replaceAll('\0', '')
-    .replace(/^[ \t]+/gm, '');
+  // Text that was copied from a YAML file is indented.
+  const text = previewText(bytes).replace(/^[ \t]+/gm, '');
   const blocks = [...text.matchAll(/-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?-----END \1-----/g)];
   if (blocks.length === 0) return readDer(bytes, { passphrase, wantsKeys });
   const labelled = (suffix: string) =>

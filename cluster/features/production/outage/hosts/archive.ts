@@ -5,6 +5,7 @@ import { copyFile, link, mkdir, open } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
+import { isGzip } from '#base/magic-bytes.ts';
 import { hostsMessages as messages } from '#i18n/messages/hosts.en.ts';
 import { tarEntries } from '#zookeeper-files/input/tar-entries.ts';
 
@@ -20,13 +21,19 @@ export type KnownFiles = ReadonlyMap<string, { readonly path: string; readonly v
 /** The files of a tar archive, which may be compressed. Empty if there are no bytes. */
 export async function* archiveEntries(chunks: AsyncIterable<Buffer>) {
   const iterator = chunks[Symbol.asyncIterator]();
-  const { done, value: head } = await iterator.next();
-  if (done) return;
+  let head = Buffer.of();
+  // A pipe can deliver the first byte alone.
+  while (head.length < 2) {
+    const { done, value } = await iterator.next();
+    if (done) break;
+    head = Buffer.concat([head, value]);
+  }
+  if (head.length === 0) return;
   async function* archive() {
     yield head;
     yield* { [Symbol.asyncIterator]: () => iterator };
   }
-  const gunzip = head[0] === 0x1f ? createGunzip({ chunkSize: zeros.length }) : null;
+  const gunzip = isGzip(head) ? createGunzip({ chunkSize: zeros.length }) : null;
   if (gunzip !== null)
     Readable.from(archive())
       .on('error', (error) => gunzip.destroy(error))

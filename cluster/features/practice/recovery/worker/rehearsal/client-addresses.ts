@@ -50,13 +50,13 @@ export async function removeClientAddresses(file: string, kind: 'snapshot' | 'lo
 }
 
 async function editCompressed(file: string): Promise<void> {
-  const [plain, isGzip] = [draftOf(file), file.endsWith('.gz')];
+  const [plain, isCompressed] = [draftOf(file), file.endsWith('.gz')];
   const read = (position: number, length: number) => readRange(file, position, length);
   try {
-    const content = isGzip ? readChunks(file) : snappyBlocks(statSync(file).size, read);
+    const content = isCompressed ? readChunks(file) : snappyBlocks(statSync(file).size, read);
     await pipeline(content, createWriteStream(plain, { mode: 0o600 }));
     if (!editFile(plain, 'snapshot')) return;
-    if (isGzip)
+    if (isCompressed)
       return await pipeline(createReadStream(plain), createGzip({ level: 1 }), createWriteStream(file));
     // Muster has no Snappy encoder, and a server reads a snapshot in any format.
     renameSync(plain, file.replace(/\.snappy$/, ''));

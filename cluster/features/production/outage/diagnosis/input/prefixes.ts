@@ -2,6 +2,8 @@
  * Learns the prefix that an unknown tool has added to each line. What precedes a log header or a stack frame is a
  * prefix, and so is the beginning of any other line that has the same sequence of words, numbers and punctuation.
  */
+
+import { escapePattern } from '#base/escape-pattern.ts';
 import type { UnwrappedLine } from './evidence.ts';
 import { textBeforeLandmark } from './landmarks.ts';
 
@@ -12,7 +14,7 @@ function shapeOf(prefix: string): string {
   return prefix.replace(/[\p{L}\d]+|\s+|[\\^$.*+?()[\]{}|]/gu, (token) => {
     if (/^\d+$/.test(token)) return String.raw`\d+`;
     if (/^\s/.test(token)) return String.raw`\s+`;
-    return /[\p{L}\d]/u.test(token) ? String.raw`[\p{L}\d]+` : `\\${token}`;
+    return /[\p{L}\d]/u.test(token) ? String.raw`[\p{L}\d]+` : escapePattern(token);
   });
 }
 

@@ -1,6 +1,7 @@
 /** Builds the signatures of the rules. */
 
 import type { Fix } from '#api/outage/outage-fixes.ts';
+import { escapePattern } from '#base/escape-pattern.ts';
 import type { Observation } from '../input/evidence.ts';
 import { serverCode } from '../input/writers.ts';
 import { cached } from '../servers/cached.ts';
@@ -39,7 +40,7 @@ const noRefusal = /PrepRequestProcessor|BadArguments|Address already in use|\bDE
 
 /** Compiles an item of `Fix.on`. With `…`, the parts match in any order and the index of the match is always 0. */
 export function patternOfMessage(message: string): RegExp {
-  const parts = message.split('…').map((part) => part.replace(/[^\w ]/g, '\\$&'));
+  const parts = message.split('…').map(escapePattern);
   return parts.length > 1 ? allOf(...parts) : new RegExp(parts.join(''));
 }
 

@@ -140,7 +140,13 @@ describe('files', () => {
       async (log) => gzipSync(await tar({ b: 'text', c: zip('d', gzipSync(log)) })),
       'input:c:d',
     ],
-    ['UTF-16', (log) => Buffer.from(`\ufeff${log}`, 'utf16le'), 'input'],
+    ['UTF-16LE', (log) => Buffer.from(`\ufeff${log}`, 'utf16le'), 'input'],
+    ['UTF-16BE', (log) => Buffer.from(`\ufeff${log}`, 'utf16le').swap16(), 'input'],
+    [
+      'a log with stray bytes',
+      (log) => Buffer.concat([Buffer.from('x\0\xe9\xff\x01\n', 'latin1'), log]),
+      'input',
+    ],
     ['a log that starts with zeros', (log) => Buffer.concat([Buffer.alloc(4_096), log]), 'input'],
   ])('recognizes %s by its content', async (_, pack, file) => {
     const { causes } = await diagnoseFiles({ input: await pack(Buffer.from(await brokenLog())) });
@@ -148,6 +154,19 @@ describe('files', () => {
       cause: 'emptyTransactionLog',
       evidence: expect.arrayContaining([expect.objectContaining({ file })]),
     });
+  });
+
+  it('reads neither UTF-16 without a byte order mark nor the messages in a binary file', async () => {
+    const log = await brokenLog();
+    const { causes, inputs, unrecognized } = await diagnoseFiles({
+      big: Buffer.from(log, 'utf16le').swap16(),
+      dump: `${'\x01\0\x07'.repeat(20)}\n${log}`,
+      little: Buffer.from(log, 'utf16le'),
+    });
+    expect([causes, inputs]).toEqual([[], []]);
+    expect(unrecognized.map(({ reason }) => String(reason))).toEqual(
+      Array(3).fill(expect.stringMatching(/binary.*UTF-16 text without a byte order mark, save it as UTF-8/)),
+    );
   });
 
   it('lists what it cannot read, and keeps what precedes the damage', async () => {

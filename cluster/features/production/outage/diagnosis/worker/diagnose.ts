@@ -5,10 +5,10 @@ import { readdirSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { hostname, tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
-import { StringDecoder } from 'node:string_decoder';
 import type { ApiError } from '#api/errors.ts';
 import type { InputKind, OutageDiagnosis } from '#api/outage/outage-diagnosis.ts';
 import { fail, ok, type Result } from '#base/result.ts';
+import { previewText, textDecoderFor } from '#base/text-format.ts';
 import { tryFileOperation } from '#control/jobs/file-errors.ts';
 import { Refusal } from '#control/jobs/unusable-file.ts';
 import { analyze, type Examination } from '#features/production/outage/diagnosis/analysis/analyze.ts';
@@ -238,19 +238,19 @@ async function readText(
   evidence: Evidence,
   isExact: boolean,
 ): Promise<void> {
-  // Windows PowerShell redirects output as UTF-16.
-  const isUtf16 = head[0] === 0xff && head[1] === 0xfe;
-  // A log that was truncated while its writer kept the offset starts with zeros.
-  const isBinary =
-    !isUtf16 && head.includes(0) && !head.every((byte) => byte === 0 || (byte >= 9 && byte < 128));
-  if (head.length === 0 || isBinary) {
-    evidence.unrecognized.push({ file, reason: isBinary ? messages.binaryFile : messages.emptyFile });
+  const start = previewText(head);
+  if (head.length === 0 || isBinary(start)) {
+    evidence.unrecognized.push({ file, reason: head.length > 0 ? messages.binaryFile : messages.emptyFile });
     return;
   }
   const reader = new TextReader(file, search, isExact ? null : vocabulary);
-  const utf16 = isUtf16 ? new StringDecoder('utf16le') : null;
+  const decoder = textDecoderFor(head);
   try {
-    for await (const chunk of chunks) reader.write(utf16 === null ? chunk : Buffer.from(utf16.write(chunk)));
+    // The reader takes UTF-8, and decodes only the lines that it needs.
+    for await (const chunk of chunks)
+      reader.write(
+        decoder.encoding === 'utf-8' ? chunk : Buffer.from(decoder.decode(chunk, { stream: true })),
+      );
   } finally {
     // What precedes the damage in a truncated archive is still evidence.
     const { containers, problems, ...content } = reader.finish();
@@ -277,9 +277,22 @@ async function readText(
     evidence.otherErrors.splice(0, evidence.otherErrors.length - otherErrorsMax);
     evidence.documents.push(...documents);
     if (kinds.size > 0) evidence.inputs.push({ file, kinds: [...kinds] });
-    const reasons = kinds.size === 0 && problems.length === 0 ? [messages.otherText] : problems;
+    const other = start.includes('\0') ? messages.binaryFile : messages.otherText;
+    const reasons = kinds.size === 0 && problems.length === 0 ? [other] : problems;
     evidence.unrecognized.push(...reasons.map((reason) => ({ file, reason })));
   }
+}
+
+/** Random bytes have a share of 10 %, and a class file has about as many. */
+const controlShareMax = 0.03;
+
+/**
+ * A class file or a heap dump contains ZooKeeper's messages, and must not be read as a log. NUL alone does not show such a
+ * file, because a log has runs of it after a crash or a truncation.
+ */
+function isBinary(start: string): boolean {
+  const controls = [...start].filter((it) => it < ' ' && !'\0\t\n\v\f\r\x1b'.includes(it));
+  return start.includes('\0') && controls.length > controlShareMax * start.length;
 }
 
 /** The error messages in a script's source are not log entries, so only its container definitions are read. */

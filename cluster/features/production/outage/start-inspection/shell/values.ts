@@ -1,5 +1,7 @@
 /** The values of shell variables and words, as far as reading a script shows them. */
 
+import { escapePattern } from '#base/escape-pattern.ts';
+
 /** Stands for text that only running a command would show. */
 export const wildcard = '\0';
 /** Separates the elements of an array, or the fields into which a word is split. */
@@ -72,10 +74,4 @@ export function known(value: Value | undefined): string | undefined {
 
 /** `anyText` is the character of the pattern that matches any text. */
 export const patternOf = (pattern: string, anyText = wildcard): RegExp =>
-  new RegExp(
-    `^${pattern
-      .split(anyText)
-      .map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'))
-      .join('.*')}$`,
-    's',
-  );
+  new RegExp(`^${pattern.split(anyText).map(escapePattern).join('.*')}$`, 's');
