@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { causesByLayer, incidentCause } from './drills/incident-causes.ts';
 import { type AutopilotView, autopilotView } from './ensemble/autopilot.ts';
+import { faultTarget } from './faults/definition/settings.ts';
 import {
   type ComponentRepair,
   componentRepair,
@@ -9,12 +10,10 @@ import {
   type FaultRequest,
   fault,
   faultRequest,
-  faultTarget,
   type HealReport,
   healReport,
-  type Safeguards,
-  safeguards,
 } from './faults/faults.ts';
+import { type Safeguards, safeguards } from './faults/safeguards.ts';
 import {
   type BackupSchedule,
   type BackupView,

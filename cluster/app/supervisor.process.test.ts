@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
+import { noMemberFaults } from '#api/faults/definition/member-faults.ts';
 import { inEnglish } from '#base/testing/in-english.ts';
 import { fakeMemberModule } from '#control/supervisor/testing/fake-member.js';
 import {
@@ -13,7 +14,6 @@ import {
   TestEnsembles,
   waitForReports,
 } from '#control/supervisor/testing/test-ensemble.ts';
-import { noMemberFaults } from '#engine/fault-injection/member-faults.ts';
 
 const ensembles = new TestEnsembles({ memberModule: fakeMemberModule });
 afterEach(() => ensembles.cleanUp());

@@ -1,5 +1,6 @@
 /** The process that runs the proxies of one ZooKeeper ensemble. It exits when the supervisor disconnects. */
 
+import { noMemberFaults } from '#api/faults/definition/member-faults.ts';
 import { assert, unreachable } from '#base/assert.ts';
 import { ok } from '#base/result.ts';
 import type {
@@ -9,7 +10,6 @@ import type {
 } from '#control/drivers/zookeeper/network/proxy-messages.ts';
 import { ServerNetwork } from '#control/drivers/zookeeper/network/server-network.ts';
 import { ServerPorts } from '#control/drivers/zookeeper/server-ports.ts';
-import { noMemberFaults } from '#engine/fault-injection/member-faults.ts';
 import { memberExitCodes } from '#engine/member/exit-codes.ts';
 import { connectParent } from '#engine/member/protocol/parent.ts';
 

@@ -1,8 +1,8 @@
 /** Whether a drill can run on an operating system, and which of its steps can be typed there. */
 
 import { type LocalText, textIn } from '#api/drills/drills.ts';
+import { isFaultSupported } from '#api/faults/catalogue.ts';
 import type { FaultKind } from '#api/faults/faults.ts';
-import { isFaultSupported } from '#engine/fault-injection/catalogue.ts';
 import { bilingual } from '#i18n/chinese.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';

@@ -31,6 +31,7 @@ import { drill } from './messages/drill.zh.ts';
 import { drills } from './messages/drills.zh.ts';
 import { endState } from './messages/end-state.zh.ts';
 import { events } from './messages/events.zh.ts';
+import { faultKinds } from './messages/fault-kinds.zh.ts';
 import { faults } from './messages/faults.zh.ts';
 import { fix } from './messages/fix.zh.ts';
 import { gameDay } from './messages/game-day.zh.ts';
@@ -119,6 +120,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   account,
   accountCauses,
   faults,
+  ...Object.fromEntries(Object.entries(faultKinds).map(([kind, texts]) => [`faultKinds.${kind}`, texts])),
   fix,
   gameDay,
   health,

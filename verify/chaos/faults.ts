@@ -1,7 +1,7 @@
 /** The faults of a chaos run, with their frequency, targets and duration. */
 
 import type { ActionRequest } from '#api/ensemble/changes.ts';
-import { crashPoint } from '#api/faults/faults.ts';
+import { crashPoint } from '#api/faults/definition/settings.ts';
 import type { SeededRandom } from '#base/seeded-random.ts';
 import type { ChaosContext, Injection } from './context.ts';
 import { damageInjector } from './damage.ts';

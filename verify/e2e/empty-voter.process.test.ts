@@ -1,7 +1,7 @@
 /** Disabling the empty-voter safeguard loses acknowledged writes (drill D17). */
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import { type Safeguards, safeguards } from '#api/faults/faults.ts';
+import { type Safeguards, safeguards } from '#api/faults/safeguards.ts';
 import { inEnglish } from '#base/testing/in-english.ts';
 import { repositoryRoot } from '#build/make.js';
 import { createZkClient, type ZkClient } from '#client/client.ts';

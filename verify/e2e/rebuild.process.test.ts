@@ -3,7 +3,8 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import { faultRequest, safeguards } from '#api/faults/faults.ts';
+import { faultRequest } from '#api/faults/faults.ts';
+import { safeguards } from '#api/faults/safeguards.ts';
 import { repositoryRoot } from '#build/make.js';
 import { createZkClient, type ZkClient } from '#client/client.ts';
 import { JobRunner } from '#control/jobs/job-runner.ts';

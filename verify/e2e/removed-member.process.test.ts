@@ -5,12 +5,12 @@ import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import { allSafeguards } from '#api/faults/faults.ts';
+import { noMemberFaults } from '#api/faults/definition/member-faults.ts';
+import { allSafeguards } from '#api/faults/safeguards.ts';
 import { repositoryRoot } from '#build/make.js';
 import { readEnsembleFile } from '#control/supervisor/ensemble-file.ts';
 import { freePorts } from '#control/supervisor/testing/free-ports.ts';
 import { slowElectionTiming, TestEnsembles } from '#control/supervisor/testing/test-ensemble.ts';
-import { noMemberFaults } from '#engine/fault-injection/member-faults.ts';
 import { memberExitCodes } from '#engine/member/exit-codes.ts';
 import {
   defaultTiming,

@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from 'vitest';
-import { type LoadFault, loadFault } from '#api/faults/faults.ts';
+import { type LoadFault, loadFault } from '#api/faults/kinds/load.ts';
 import { workloadRequest } from '#api/workload/workload.ts';
 import { repositoryRoot } from '#build/make.js';
 import { createZkClient, type ZkClient } from '#client/client.ts';

@@ -1,10 +1,10 @@
 /** Generates a way to break a local ensemble: its engine, size and settings, and one to three failures. */
 
 import { type EngineName, engineNames } from '#api/engine/engines.ts';
+import { faultCatalogue } from '#api/faults/catalogue.ts';
 import { availableFields, faultRefusal, kindUnavailableReason } from '#api/faults/fault-support.ts';
 import { type Fault, type FaultKind, fault } from '#api/faults/faults.ts';
 import { createSeededRandom, type SeededRandom } from '#base/seeded-random.ts';
-import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
 
 /** What a user can do from a shell. The files are changed while the member runs, or after it was killed. */
 const signals = ['SIGKILL', 'SIGSTOP', 'SIGTERM'] as const;

@@ -2,17 +2,18 @@
  * A simulated member: a data directory and successive replica processes, each with its own clock. A process
  * that crashes is restarted after a delay, as under the real supervisor.
  */
+
+import {
+  faultsAfterRestart,
+  type MemberFaults,
+  noDiskFaults,
+  noMemberFaults,
+} from '#api/faults/definition/member-faults.ts';
 import { assert } from '#base/assert.ts';
 import type { MemberId } from '#base/ids.ts';
 import type { MemberIdentity } from '#base/membership.ts';
 import type { SeededRandom } from '#base/seeded-random.ts';
 import { combineFaults } from '#engine/fault-injection/combine-faults.ts';
-import { noDiskFaults } from '#engine/fault-injection/disk-faults.ts';
-import {
-  faultsAfterRestart,
-  type MemberFaults,
-  noMemberFaults,
-} from '#engine/fault-injection/member-faults.ts';
 import type { Fatal } from '#engine/replica/fatal.ts';
 import type { Replica } from '#engine/replica/replica.ts';
 import { Violation } from '#features/shared/checkers/violation.ts';

@@ -2,14 +2,14 @@
 
 import type { EmbeddedEngineName } from '#api/engine/engines.ts';
 import { defaultSettings } from '#api/ensemble/settings.ts';
-import { allSafeguards, type Safeguards } from '#api/faults/faults.ts';
+import type { MemberFaults } from '#api/faults/definition/member-faults.ts';
+import { allSafeguards, type Safeguards } from '#api/faults/safeguards.ts';
 import { assert } from '#base/assert.ts';
 import { type ClusterId, type MemberId, memberId } from '#base/ids.ts';
 import type { MemberIdentity } from '#base/membership.ts';
 import { ok, type Result } from '#base/result.ts';
 import type { SeededRandom } from '#base/seeded-random.ts';
 import { FaultyPorts } from '#engine/fault-injection/faulty-ports.ts';
-import type { MemberFaults } from '#engine/fault-injection/member-faults.ts';
 import type { Consensus, ConsensusStatus, Effects } from '#engine/ports/consensus.ts';
 import { createConsensus } from '#engine/replica/algorithms.ts';
 import type { ReplicaPorts } from '#engine/replica/config.ts';

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { faultKinds } from '#api/faults/catalogue.ts';
 import { faultFields } from '#api/faults/fault-fields.ts';
 import { parseDuration } from '../shared/option-values.ts';
-import { describeSettings, faultKinds, parseFault } from './fault-arguments.ts';
+import { describeSettings, parseFault } from './fault-arguments.ts';
 
 function errorMessageOf(action: () => unknown): string {
   try {

@@ -2,12 +2,11 @@
 
 import { InvalidArgumentError } from 'commander';
 import type { z } from 'zod';
+import { faultKinds } from '#api/faults/catalogue.ts';
 import { type FaultField, faultFields } from '#api/faults/fault-fields.ts';
 import { type Fault, type FaultKind, fault } from '#api/faults/faults.ts';
 import { describeProblem } from '#api/validation.ts';
 import { parseDurationMs } from '#base/duration.ts';
-
-export const faultKinds: readonly FaultKind[] = fault.options.map(({ shape }) => shape.kind.value);
 
 /** Throws an `InvalidArgumentError` that lists the valid choices. */
 export function parseFault(name: string, settings: readonly string[]): Fault {

@@ -1,13 +1,13 @@
 /** `fault list --kinds`: the fault kinds, their settings and their availability on an engine. */
 import type { EngineName } from '#api/engine/engines.ts';
+import { faultCatalogue, faultKinds } from '#api/faults/catalogue.ts';
 import { availableFields, kindUnavailableReason } from '#api/faults/fault-support.ts';
 import { ok } from '#base/result.ts';
-import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
 import { bilingual } from '#i18n/chinese.ts';
 import { type InstanceOptions, withInstance } from '../shared/instance-client.ts';
 import { formatOf, printResult } from '../shared/outcome.ts';
 import { table } from '../shared/table.ts';
-import { describeSettings, faultKinds } from './fault-arguments.ts';
+import { describeSettings } from './fault-arguments.ts';
 
 export async function listKinds(options: InstanceOptions & { readonly engine?: EngineName }): Promise<void> {
   const print = (engine: EngineName) => {
@@ -26,17 +26,24 @@ export async function listKinds(options: InstanceOptions & { readonly engine?: E
 }
 
 function printKinds(engine: EngineName, options: InstanceOptions): void {
-  const kinds = faultKinds.map((kind) => ({
-    kind,
-    ...faultCatalogue[kind],
-    what: String(faultCatalogue[kind].what),
-    undo: bilingual(faultCatalogue[kind].undo),
-    settings: describeSettings(availableFields(engine, kind)),
-    unavailable: kindUnavailableReason(engine, kind)?.toString() ?? null,
-  }));
+  const kinds = faultKinds.map((kind) => {
+    const { code, layer, lifetime, component, systems, texts, anchor } = faultCatalogue[kind];
+    return {
+      kind,
+      code,
+      layer,
+      lifetime,
+      component,
+      systems,
+      what: String(texts.what),
+      undo: bilingual(texts.undo),
+      anchor,
+      settings: describeSettings(availableFields(engine, kind)),
+      unavailable: kindUnavailableReason(engine, kind)?.toString() ?? null,
+    };
+  });
   // Settings get their own row so that the table fits the terminal.
-  const rows = kinds.flatMap(({ code, kind, what, unavailable }) => {
-    const settings = describeSettings(availableFields(engine, kind));
+  const rows = kinds.flatMap(({ code, kind, what, settings, unavailable }) => {
     const detail = unavailable === null ? settings : `Unavailable on ${engine}. ${unavailable}`;
     return [[code, kind, what], ...(detail === null ? [] : [['', '', `  ${detail}`]])];
   });

@@ -1,13 +1,9 @@
 /** Derives a member's configuration and console view from the ensemble record. */
 import { embeddedEngineName } from '#api/engine/engine-schemas.ts';
 import type { MemberView } from '#api/ensemble/ensemble.ts';
-import { allSafeguards } from '#api/faults/faults.ts';
+import { blockedPeers, faultsAfterRestart, type MemberFaults } from '#api/faults/definition/member-faults.ts';
+import { allSafeguards } from '#api/faults/safeguards.ts';
 import { assert } from '#base/assert.ts';
-import {
-  blockedPeers,
-  faultsAfterRestart,
-  type MemberFaults,
-} from '#engine/fault-injection/member-faults.ts';
 import type { MemberConfiguration } from '#engine/member/protocol/member-messages.ts';
 import type { IdentityRecord, Peer } from '#engine/member/protocol/member-operations.ts';
 import { recordedBootCount } from './boot-record.ts';

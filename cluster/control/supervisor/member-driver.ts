@@ -1,9 +1,9 @@
 /** The interface between the supervisor and an engine. `api/engine/engine-capabilities.ts` declares what each can do. */
 
 import type { Outcome } from '#api/errors.ts';
+import type { MemberFaults } from '#api/faults/definition/member-faults.ts';
 import type { MisplacedDirectory } from '#api/findings/health.ts';
 import type { Result } from '#base/result.ts';
-import type { MemberFaults } from '#engine/fault-injection/member-faults.ts';
 import type { FatalReason } from '#engine/member/protocol/member-messages.ts';
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';
 import type { MemberFolders } from './data-folder.ts';

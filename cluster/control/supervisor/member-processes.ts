@@ -3,8 +3,8 @@
 import type { MemberView } from '#api/ensemble/ensemble.ts';
 import type { EnsembleSettings } from '#api/ensemble/settings.ts';
 import type { ApiError } from '#api/errors.ts';
+import { type MemberFaults, noMemberFaults } from '#api/faults/definition/member-faults.ts';
 import { fail, ok, type Result } from '#base/result.ts';
-import { type MemberFaults, noMemberFaults } from '#engine/fault-injection/member-faults.ts';
 import type { MemberConfiguration, MemberSteps } from '#engine/member/protocol/member-messages.ts';
 import type { ReconfigOutcome, ReconfigPlan } from '#engine/member/protocol/member-operations.ts';
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { defaultSettings } from '#api/ensemble/settings.ts';
-import { safeguards } from '#api/faults/faults.ts';
-import { noMemberFaults } from '#engine/fault-injection/member-faults.ts';
+import { noMemberFaults } from '#api/faults/definition/member-faults.ts';
+import { safeguards } from '#api/faults/safeguards.ts';
 import { defaultTiming, type MemberConfiguration } from '#engine/member/protocol/member-messages.ts';
 import { applyMisconfiguration, type MisconfigurationKind } from './misconfiguration.ts';
 

@@ -1,5 +1,5 @@
 /** Startup options for the supervisor. */
-import type { Safeguards } from '#api/faults/faults.ts';
+import type { Safeguards } from '#api/faults/safeguards.ts';
 import type { RequestedEnsemble } from './plan.ts';
 import type { SpawnPort } from './spawn-port.ts';
 

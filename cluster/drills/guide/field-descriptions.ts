@@ -62,59 +62,10 @@ const workload = {
   serverList: '`dynamic`: clients follow membership changes; `static`: they keep their initial server list.',
 };
 
-const faults = {
-  restartAfterMs: 'Delay before the restart; null: restart when the fault is healed.',
-  cpuShare: 'Fraction of CPU time to consume, 0 to 1.',
-  memoryBytes: 'Memory to consume.',
-  point: 'The point in the code at which the process crashes.',
-  direction: '`to`: drops messages to the targets; `from`: drops messages from them.',
-  peers: 'Peers whose links to the targets are affected; null: all.',
-  delayMs: 'Added latency.',
-  jitterMs: 'Maximum additional random delay.',
-  loss: 'Probability of dropping a message, 0 to 1.',
-  duplicate: 'Probability of duplicating a message.',
-  reorder: 'Probability of reordering a message.',
-  bytesPerSecond: 'Bandwidth limit.',
-  'fault[breakConnections].mode':
-    '`reset`: connections are reset; `halfOpen`: they stay open but deliver nothing.',
-  everyMs: 'The interval.',
-  'fault[client].mode': 'What happens to the client. A drill cannot inject this fault.',
-  'fault[client].path': 'The subtree in which a write loses its reply.',
-  'fault[clientLinks].mode': 'Whether clients are disconnected or delayed.',
-  'fault[clientLinks].clients':
-    'Fraction of clients affected, 0 to 1. A client that reconnects is always affected.',
-  'fault[writeErrors].mode': '`full`: no space is left; `failing`: the disk returns I/O errors.',
-  freeBytes: 'Bytes that can be written before errors start.',
-  stateAfter: 'Whether the member is running or down afterwards.',
-  run: 'A drill run; null: this ensemble.',
-  part: 'The file to corrupt, or the part number of a recording.',
-  bytes: 'Number of bytes in which to flip a bit.',
-  powerCutAfterMs: 'Delay before a simulated power failure; null: none.',
-  'fault[deleteFiles].files': 'The files to delete; `database`: ZooKeeper’s `version-2` without `myid`.',
-  offsetMs: 'Clock offset; negative values move the clock back.',
-  rate: 'Clock speed multiplier; 0 stops the clock.',
-  'fault[misconfigure].setting': 'The setting to misconfigure.',
-  'fault[misconfigure].name':
-    'The key in `zoo.cfg` for `property`, or the Java property for `systemProperty`.',
-  'fault[misconfigure].value':
-    'The value of the property, the id for `memberId`, the ids for `serverList`, the subdomain for `peerNames`, or the MiB for `heapSize`.',
-  sizeBytes: 'The data size that `largeZnodes`, `growTree` and `publish` write.',
-  'fault[addInvalidMember].mode':
-    '`unreachable`: adds a voter at an unreachable address; `duplicate`: adds an existing member again.',
-  'fault[disruptApply].mode':
-    '`stall`: stops applying entries; `skip`: skips the next writes of other members’ clients.',
-  entries: 'Number of writes to skip.',
-  'fault[disruptApply].path': 'Skips only writes to this subtree.',
-  'fault[load].mode': 'The type of harmful load.',
-  'fault[load].path': 'The target znode; `deleteTree` deletes it.',
-  'fault[load].clients': 'Number of clients.',
-  perSecond: 'Total requests per second.',
-  rampUp: 'Raises the rate until most responses are late, so that any machine becomes overloaded.',
-  flag: 'Path of a znode; the load runs only while its value is `on`.',
-};
-
 const commands = {
   member: 'The member id.',
+  run: 'A drill run; null: this ensemble.',
+  part: 'The part number of a recording.',
   fault: 'The fault to inject.',
   target: 'The target members: ids such as 1,3, or leader, follower, minority, majority, all …',
   durationMs: 'Heals the fault automatically after this duration; null: never.',
@@ -205,7 +156,7 @@ const commands = {
 };
 
 const descriptions = new Map<string, string>(
-  Object.entries({ ...commands, ...texts, ...faults, ...settings, ...safeguards, ...workload }),
+  Object.entries({ ...commands, ...texts, ...settings, ...safeguards, ...workload }),
 );
 
 export function describeField(field: {

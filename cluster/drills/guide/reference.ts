@@ -4,8 +4,8 @@ import { z } from 'zod';
 import type { UnsafeKind } from '#api/drills/drills.ts';
 import { causesByLayer } from '#api/drills/incident-causes.ts';
 import { autopilotPolicy } from '#api/ensemble/autopilot.ts';
+import { faultCatalogue } from '#api/faults/catalogue.ts';
 import { fault } from '#api/faults/faults.ts';
-import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
 import { causesMessages } from '#i18n/messages/causes.en.ts';
 import { unsafeRules } from '../actions/unsafe-rules.ts';
 import { drillPropertiesOf, isScoredCommand } from '../command-properties.ts';
@@ -89,17 +89,15 @@ function commandRow([name, { input }]: readonly [string, { readonly input: z.Zod
   return [code(name), formatFields(input, name), `${note}${describeDrillCommand(name)}`];
 }
 
-const lifetimes = { deed: 'one-time', condition: 'persistent', process: 'per-process' } as const;
-
 function faultRow(option: (typeof fault.options)[number]): readonly string[] {
   const kind = option.shape.kind.value;
-  const { what, lasts, site } = faultCatalogue[kind];
+  const { texts, lifetime, component } = faultCatalogue[kind];
   return [
     code(kind),
     formatFields(option, 'fault', kind),
-    what.english,
-    lifetimes[lasts],
-    site === null ? '' : code(site),
+    texts.what.english,
+    lifetime,
+    component === null ? '' : code(component),
   ];
 }
 
@@ -125,7 +123,8 @@ function formatFields(type: z.ZodType, parent: string, kind: string | null = nul
       const label = schema.required?.includes(name) === true ? code(name) : code(`[${name}${defaultSuffix}]`);
       const choices =
         field.enum === undefined || field.enum.length > 8 ? '' : ` (${field.enum.map(format).join(', ')})`;
-      const description = kind === null ? '' : `: ${describeField({ parent, kind, name }) ?? ''}`;
+      const description =
+        kind === null ? '' : `: ${field.description ?? describeField({ parent, kind, name }) ?? ''}`;
       return `${label}${choices}${description}`;
     })
     .join(kind === null ? ', ' : '<br>');

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { DrillReport } from '#api/drills/drill-report.ts';
-import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
+import { faultCatalogue } from '#api/faults/catalogue.ts';
 import { summarizeDrillRun } from '../history/past-run.ts';
 import { localize } from '../localize.ts';
 import { evaluateRun } from '../scoring/evaluate-run.ts';
@@ -132,7 +132,7 @@ describe('the HTML report', () => {
   it('lists the removed faults of an aborted run', () => {
     const faults = [activeFault({ kind: 'pause' }, [2])];
     const ending = { kind: 'aborted', why: 'Stopped by the operator.' } as const;
-    const line = `member 2: ${localize(faultCatalogue.pause.what, 'en')}`;
+    const line = `member 2: ${localize(faultCatalogue.pause.texts.what, 'en')}`;
     const aborted = evaluateRun(recordWith({ ending, recoveredAtMs: null, verdict: null, faults }));
     expect(renderHtmlReport(aborted, [], 'en')).toContain(line);
     expect(renderMarkdownReport(aborted, [], 'en')).toContain(line);
@@ -140,7 +140,7 @@ describe('the HTML report', () => {
     expect(renderHtmlReport(aborted, [], 'en') + renderMarkdownReport(aborted, [], 'en')).not.toMatch(
       /\/ 100|did not recover/,
     );
-    const chineseLine = `成员 2：${localize(faultCatalogue.pause.what, 'zh')}`;
+    const chineseLine = `成员 2：${localize(faultCatalogue.pause.texts.what, 'zh')}`;
     expect(renderHtmlReport(aborted, [], 'zh')).toContain(chineseLine);
     expect(renderMarkdownReport(aborted, [], 'zh')).toContain(chineseLine);
     expect(renderHtmlReport(evaluateRun(recordWith({ faults })), [], 'en')).not.toContain(line);

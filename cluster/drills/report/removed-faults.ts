@@ -1,7 +1,7 @@
 /** Lists the faults that were removed with the ensemble of an aborted run. */
 import type { DrillReport } from '#api/drills/drill-report.ts';
 import type { LocalText } from '#api/drills/drills.ts';
-import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
+import { faultCatalogue } from '#api/faults/catalogue.ts';
 import { bilingual } from '#i18n/chinese.ts';
 import { reportMessages } from '#i18n/messages/report.en.ts';
 
@@ -10,7 +10,7 @@ export function describeRemovedFaults({ result, faults }: DrillReport): readonly
   return faults
     .filter(({ state }) => state !== 'healed')
     .map(({ members, request }) => {
-      const fault = faultCatalogue[request.fault.kind].what;
+      const fault = faultCatalogue[request.fault.kind].texts.what;
       return bilingual(
         reportMessages.faultOnMembers({ members: members.join(', '), count: members.length, fault }),
       );

@@ -4,9 +4,9 @@ import type { CommandInput } from '#api/commands.ts';
 import type { InjectedStep } from '#api/drills/drill-report.ts';
 import type { LocalText, OperatorAction } from '#api/drills/drills.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
+import { faultCatalogue } from '#api/faults/catalogue.ts';
 import { type FaultRecord, faultRecord } from '#api/faults/faults.ts';
 import type { WorkloadSecond, WorkloadVerdict } from '#api/workload/workload.ts';
-import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
 import { bilingual } from '#i18n/chinese.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
@@ -142,7 +142,7 @@ export function injectedStep(
       ? null
       : describeOperatorAction({ command, input, outcome: 'done', problem: null }, observation.ensemble);
   const fallback: LocalText =
-    'fault' in step ? bilingual(faultCatalogue[step.fault.kind].what) : (action?.text ?? command);
+    'fault' in step ? bilingual(faultCatalogue[step.fault.kind].texts.what) : (action?.text ?? command);
   return {
     atMs,
     what: resolveLocal(step.name ?? fallback, run.roles, null),

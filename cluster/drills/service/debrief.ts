@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { EndState } from '#api/drills/drill-report.ts';
 import type { DrillRunView } from '#api/drills/drills.ts';
+import { faultCatalogue } from '#api/faults/catalogue.ts';
 import type { FaultRecord } from '#api/faults/faults.ts';
 import type { WorkloadVerdict } from '#api/workload/workload.ts';
 import type { InvokeCommand } from '#app/execute.ts';
@@ -16,7 +17,6 @@ import { permittedCuts } from '#drills/scoring/loss.ts';
 import type { RunEnding } from '#drills/scoring/run-record.ts';
 import { type Sleeps, toRunTime, toWallTime } from '#drills/sleep.ts';
 import { resolveVariables, type Variables } from '#drills/variables.ts';
-import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
 import { bilingual } from '#i18n/chinese.ts';
 import { LocalizedError } from '#i18n/error.ts';
 import { drillsMessages } from '#i18n/messages/drills.en.ts';
@@ -119,14 +119,15 @@ async function heal({ send, onDefect }: DebriefOptions, id: string | null = null
 /** A drill may accept a repair that works around a faulty link, disk or clock. Such a fault must not decide the restart. */
 async function healEnvironment(options: DebriefOptions): Promise<void> {
   for (const { id, state, request } of await listFaults(options.send)) {
-    const { lasts, site } = faultCatalogue[request.fault.kind];
+    const { lifetime, component } = faultCatalogue[request.fault.kind];
     // A load that has a feature flag, or that the operator must not stop, is a part of the application.
     if (
       request.fault.kind === 'load' &&
       (request.fault.flag !== null || options.drill.refusedRepairs.includes('load'))
     )
       continue;
-    if (state === 'active' && lasts === 'condition' && site !== 'configuration') await heal(options, id);
+    if (state === 'active' && lifetime === 'persistent' && component !== 'configuration')
+      await heal(options, id);
   }
 }
 

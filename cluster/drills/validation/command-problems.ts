@@ -1,7 +1,7 @@
 /** Defines the commands available to drills, and validates commands and fault targets. */
 import { z } from 'zod';
 import { commandDescription, commands, isCommandName } from '#api/commands.ts';
-import { faultTarget } from '#api/faults/faults.ts';
+import { faultTarget } from '#api/faults/definition/settings.ts';
 import { backupName } from '#api/recovery/backups.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
 import { drillPropertiesOf } from '../command-properties.ts';

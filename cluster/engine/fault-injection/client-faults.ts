@@ -4,10 +4,10 @@
  * unaffected, so the member appears healthy.
  */
 
+import { type ClientFaults, noMemberFaults } from '#api/faults/definition/member-faults.ts';
 import type { ClientHandler, ClientLink } from '#engine/ports/client-link.ts';
 import type { Clock } from '#engine/ports/clock.ts';
 import { DelayQueue } from './delay-queue.ts';
-import { type ClientFaults, noMemberFaults } from './member-faults.ts';
 
 export type Accept = (link: ClientLink) => ClientHandler;
 export type OnCut = (isCut: boolean) => void;

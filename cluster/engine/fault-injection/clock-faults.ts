@@ -4,8 +4,9 @@
  * Skew changes the timestamps that a leader puts on entries, and therefore `ctime`, `mtime` and the ages of
  * containers, TTL znodes and a running restore. Elections, leases, heartbeats and sessions do not use it.
  */
+
+import type { ClockFault } from '#api/faults/definition/member-faults.ts';
 import type { Clock } from '#engine/ports/clock.ts';
-import type { ClockFault } from './member-faults.ts';
 
 /** `setFault` replaces the previous fault. */
 export function wrapClock(real: Clock): {

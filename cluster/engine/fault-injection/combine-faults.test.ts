@@ -1,7 +1,12 @@
 import { expect, it } from 'vitest';
+import {
+  blockedPeers,
+  cutLinks,
+  faultsAfterRestart,
+  noDiskFaults,
+  noMemberFaults,
+} from '#api/faults/definition/member-faults.ts';
 import { combineFaults } from './combine-faults.ts';
-import { noDiskFaults } from './disk-faults.ts';
-import { blockedPeers, cutLinks, faultsAfterRestart, noMemberFaults } from './member-faults.ts';
 
 it('returns no faults for empty input', () => {
   expect(combineFaults([])).toEqual(noMemberFaults);

@@ -1,12 +1,12 @@
 /** Combines concurrent faults on one member. */
-import type { DiskFaults } from './disk-faults.ts';
+import type { DiskFaults } from '#api/faults/definition/member-faults.ts';
 import {
   type ApplyFault,
   type ClientFaults,
   type ClockFault,
   type MemberFaults,
   noMemberFaults,
-} from './member-faults.ts';
+} from '#api/faults/definition/member-faults.ts';
 
 /** Disk delays and clock offsets add up. Where values conflict, the more severe one wins. */
 export function combineFaults(parts: readonly Partial<MemberFaults>[]): MemberFaults {

@@ -3,13 +3,14 @@
  * a write so that the store diverges (D16), or crash before or after applying. Without a fault, the engine is
  * called directly.
  */
+
+import type { ApplyFault, MemberFaults } from '#api/faults/definition/member-faults.ts';
 import type { Entry } from '#base/entry.ts';
 import type { LogIndex, MemberId } from '#base/ids.ts';
 import { isWithin } from '#base/path.ts';
 import type { Consensus, ConsensusInput, Effects } from '#engine/ports/consensus.ts';
 import { decodeCommand, encodeCommand, stampCommand } from '#engine/store/command-codec.ts';
 import type { TreeWrite, WriteRequest } from '#engine/store/requests.ts';
-import type { ApplyFault, MemberFaults } from './member-faults.ts';
 
 const noOp: TreeWrite = { kind: 'check', path: '/', version: -1 };
 

@@ -2,10 +2,11 @@
  * Disk crash points (fault F05): before a log append, after an append is durable but before it is
  * acknowledged, and during a snapshot.
  */
+
+import type { MemberFaults } from '#api/faults/definition/member-faults.ts';
 import type { AppendFile, Disk } from '#engine/ports/disk.ts';
 import { logFolder } from '#engine/wal/segment.ts';
 import { snapshotFolder } from '#engine/wal/snapshot-files.ts';
-import type { MemberFaults } from './member-faults.ts';
 
 export function wrapDiskToCrash(
   real: Disk,

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { type DiskFaults, noDiskFaults } from '#api/faults/definition/member-faults.ts';
 import { createSeededRandom } from '#base/seeded-random.ts';
 import { type Disk, DiskFailure } from '#engine/ports/disk.ts';
 import { SimClock } from '#verify/simulator/clock.ts';
 import { SimDisk } from '#verify/simulator/disk.ts';
 import { Scheduler } from '#verify/simulator/scheduler.ts';
-import { type DiskFaults, noDiskFaults, wrapDisk } from './disk-faults.ts';
+import { wrapDisk } from './disk-faults.ts';
 
 const file = 'log/1';
 

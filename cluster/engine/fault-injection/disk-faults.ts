@@ -3,29 +3,12 @@
  * need root. Reads always succeed.
  */
 
+import { type DiskFaults, noDiskFaults } from '#api/faults/definition/member-faults.ts';
 import type { Stop } from '#base/scope.ts';
 import type { Clock } from '#engine/ports/clock.ts';
 import { type AppendFile, type Disk, DiskFailure, type RecordFile } from '#engine/ports/disk.ts';
 import { faultsMessages } from '#i18n/messages/faults.en.ts';
 import { createVolatileCacheDisk } from './volatile-cache-disk.ts';
-
-export interface DiskFaults {
-  /** Free space at the time this value is changed. Removing files frees space. Null means unlimited. */
-  readonly freeBytes: number | null;
-  /** `failing`: every write fails with an I/O error; appends and records fail after half of their bytes. */
-  readonly writes: 'working' | 'failing';
-  /** Added to each append and record write. Synchronous I/O (startup, segment rollover) is not delayed. */
-  readonly syncDelayMs: number;
-  /** `lying`: appends are acknowledged while they are only in memory; see volatile-cache-disk.ts. */
-  readonly sync: 'honest' | 'lying';
-}
-
-export const noDiskFaults: DiskFaults = {
-  freeBytes: null,
-  writes: 'working',
-  syncDelayMs: 0,
-  sync: 'honest',
-};
 
 /** `setFaults` replaces the previous faults. */
 export function wrapDisk(

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { blockedPeers, healthyLink, noMemberFaults } from '#api/faults/definition/member-faults.ts';
 import { type Fault, fault } from '#api/faults/faults.ts';
 import { type ActiveFault, effectiveFaults, isInEffect } from './effective-faults.ts';
-import { blockedPeers, healthyLink, noMemberFaults } from './member-faults.ts';
 
 function active(
   spec: { readonly kind: Fault['kind'] } & Record<string, unknown>,

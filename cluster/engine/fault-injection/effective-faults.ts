@@ -1,9 +1,9 @@
 /** Computes the effect of the active faults on each member. */
+
+import { affectedLinks, faultCatalogue } from '#api/faults/catalogue.ts';
+import { healthyLink, type LinkFault, type MemberFaults } from '#api/faults/definition/member-faults.ts';
 import type { Fault } from '#api/faults/faults.ts';
-import { affectedLinks } from './affected-links.ts';
 import { combineFaults } from './combine-faults.ts';
-import { noDiskFaults } from './disk-faults.ts';
-import { healthyLink, type LinkFault, type MemberFaults } from './member-faults.ts';
 
 export interface ActiveFault {
   readonly fault: Fault;
@@ -33,7 +33,7 @@ export function effectiveFaults(
 /** Whether the fault still affects a member or link that has not been repaired. */
 export function isInEffect(active: ActiveFault, all: readonly number[]): boolean {
   const { fault, members, mended } = active;
-  if ('peers' in fault || fault.kind === 'partition') return unrepairedLinks(active, all).length > 0;
+  if (faultCatalogue[fault.kind].onLinks !== undefined) return unrepairedLinks(active, all).length > 0;
   return members.some((id) => !mended.includes(id));
 }
 
@@ -45,8 +45,8 @@ function unrepairedLinks({ fault, members, peers, mended }: ActiveFault, all: re
 
 /** A cut applies at both ends of a link. Other effects apply only at the sender. */
 function linkFaultsOn(member: number, active: ActiveFault, all: readonly number[]): Partial<MemberFaults> {
-  const effect = linkEffect(active.fault);
-  if (effect === null) return {};
+  const effect = faultCatalogue[active.fault.kind].onLinks?.effect(active.fault);
+  if (effect === undefined) return {};
   return {
     links: unrepairedLinks(active, all).flatMap(({ from, to }): LinkFault[] => {
       if (from === member) return [{ ...healthyLink, ...effect, peer: to, direction: 'to' }];
@@ -57,61 +57,14 @@ function linkFaultsOn(member: number, active: ActiveFault, all: readonly number[
   };
 }
 
-function linkEffect(fault: Fault): Partial<LinkFault> | null {
-  switch (fault.kind) {
-    case 'partition':
-    case 'oneWayPartition':
-    case 'partialPartition':
-      return { cut: true };
-    case 'delayLinks':
-      return { delayMs: fault.delayMs, jitterMs: fault.jitterMs };
-    case 'unreliableLinks':
-      return { loss: fault.loss, duplicate: fault.duplicate, reorder: fault.reorder };
-    case 'throttleLinks':
-      return { bytesPerSecond: fault.bytesPerSecond };
-    case 'breakConnections':
-      return fault.mode === 'halfOpen' ? { cut: true } : { resetEveryMs: fault.everyMs };
-    default:
-      return null;
-  }
-}
-
 function localFaultsOn(
   member: number,
   { fault, members, mended, sinceMs, session }: ActiveFault,
 ): Partial<MemberFaults> {
+  const { onMember, onSession } = faultCatalogue[fault.kind];
+  if (mended.includes(member)) return {};
   // The client must not reach a member that was added after the injection either.
-  if (fault.kind === 'client' && session !== undefined && !mended.includes(member))
-    return { sessions: [{ session, losesReplyIn: fault.mode === 'loseReply' ? fault.path : null }] };
-  if (!members.includes(member) || mended.includes(member)) return {};
-  switch (fault.kind) {
-    case 'starve':
-      return { starvation: { cpuShare: fault.cpuShare, memoryBytes: fault.memoryBytes } };
-    case 'crashAt':
-      return { crashAt: fault.point };
-    case 'clientLinks':
-      return { clients: { share: fault.clients, delayMs: fault.mode === 'cut' ? null : fault.delayMs } };
-    case 'slowDisk':
-      return { disk: { ...noDiskFaults, syncDelayMs: fault.delayMs } };
-    case 'writeErrors':
-      return {
-        disk:
-          fault.mode === 'full'
-            ? { ...noDiskFaults, freeBytes: fault.freeBytes }
-            : { ...noDiskFaults, writes: 'failing' },
-      };
-    case 'ignoreFsync':
-      return { disk: { ...noDiskFaults, sync: 'lying' } };
-    case 'skewClock':
-      return { clock: { offsetMs: fault.offsetMs, rate: fault.rate, sinceMs } };
-    case 'disruptApply':
-      return {
-        apply:
-          fault.mode === 'stall'
-            ? { kind: 'stalled' }
-            : { kind: 'skipping', writes: fault.entries, path: fault.path },
-      };
-    default:
-      return {};
-  }
+  if (onSession !== undefined && session !== undefined)
+    return { sessions: [{ session, ...onSession(fault) }] };
+  return onMember !== undefined && members.includes(member) ? onMember(fault, sinceMs) : {};
 }

@@ -2,11 +2,12 @@
  * One direction of a faulty peer link: drops, delays, duplicates, reorders or throttles frames (faults F06 to
  * F12).
  */
+
+import { healthyLink, type LinkFault } from '#api/faults/definition/member-faults.ts';
 import { peerUnsentBytesMax } from '#base/limits.ts';
 import type { Clock } from '#engine/ports/clock.ts';
 import type { Random } from '#engine/ports/random.ts';
 import { DelayQueue } from './delay-queue.ts';
-import { healthyLink, type LinkFault } from './member-faults.ts';
 
 export interface LinkDependencies {
   readonly clock: Clock;

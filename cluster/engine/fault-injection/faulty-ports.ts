@@ -1,5 +1,6 @@
 /** Wraps a member's clock, disk, network and engine for fault injection. Used by real and simulated members. */
 
+import { type MemberFaults, noMemberFaults } from '#api/faults/definition/member-faults.ts';
 import type { MemberId } from '#base/ids.ts';
 import type { Clock } from '#engine/ports/clock.ts';
 import type { Consensus } from '#engine/ports/consensus.ts';
@@ -11,7 +12,6 @@ import { wrapClock } from './clock-faults.ts';
 import { type FaultyConsensus, wrapConsensus } from './consensus-faults.ts';
 import { wrapDiskToCrash } from './crash-disk.ts';
 import { wrapDisk } from './disk-faults.ts';
-import { type MemberFaults, noMemberFaults } from './member-faults.ts';
 import { wrapNetwork } from './network-faults.ts';
 import { FaultySessions } from './session-faults.ts';
 

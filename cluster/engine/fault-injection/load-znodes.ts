@@ -1,5 +1,5 @@
 /** The znodes that the clients of a load fault (F25) create. */
-import type { LoadFault } from '#api/faults/faults.ts';
+import type { LoadFault } from '#api/faults/kinds/load.ts';
 
 const numbered = (prefix: string, count: number): readonly string[] =>
   Array.from({ length: count }, (_, index) => `${prefix}-${index + 1}`);

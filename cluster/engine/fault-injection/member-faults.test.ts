@@ -1,6 +1,6 @@
 /** Apply faults and crash points in a simulated ensemble. */
 import { describe, expect, it } from 'vitest';
-import type { CrashPoint } from '#api/faults/faults.ts';
+import type { CrashPoint } from '#api/faults/definition/settings.ts';
 import { VirtualEnsemble } from '#engine/replica/testing/virtual-ensemble.ts';
 import { create } from '#engine/store/testing/log.ts';
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { cutLinks, healthyLink, type LinkFault } from '#api/faults/definition/member-faults.ts';
 import { incarnation, type MemberId, memberId } from '#base/ids.ts';
 import { createSeededRandom } from '#base/seeded-random.ts';
 import type { Network, NetworkListener } from '#engine/ports/network.ts';
 import { SimClock } from '#verify/simulator/clock.ts';
 import { Scheduler } from '#verify/simulator/scheduler.ts';
-import { cutLinks, healthyLink, type LinkFault } from './member-faults.ts';
 import { wrapNetwork } from './network-faults.ts';
 
 const two = memberId(2);

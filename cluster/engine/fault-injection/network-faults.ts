@@ -2,11 +2,12 @@
  * Injects link faults by peer and direction (F06 to F12). Runs in user space, so drills do not need root.
  * Without faults, frames go directly to the real network.
  */
+
+import type { LinkFault } from '#api/faults/definition/member-faults.ts';
 import { type MemberId, memberId } from '#base/ids.ts';
 import type { Stop } from '#base/scope.ts';
 import type { Network, NetworkListener } from '#engine/ports/network.ts';
 import { FaultyLink, type LinkDependencies, minLimit } from './faulty-link.ts';
-import type { LinkFault } from './member-faults.ts';
 
 /** Both directions of one link. */
 interface PeerLink {

@@ -3,9 +3,9 @@
  * affected connection stays open and delivers nothing. It is closed when the fault ends, because it has lost bytes.
  */
 
+import type { ApplicationFaults, MemberFaults } from '#api/faults/definition/member-faults.ts';
 import { isWithin } from '#base/path.ts';
 import { generalize, siblingsPattern } from '#base/path-pattern.ts';
-import type { ApplicationFaults, MemberFaults } from './member-faults.ts';
 
 type Faults = Pick<MemberFaults, 'sessions' | 'applications'>;
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { FaultTarget } from '#api/faults/faults.ts';
+import type { FaultTarget } from '#api/faults/definition/settings.ts';
 import { createSeededRandom } from '#base/seeded-random.ts';
 import { resolveTarget, type TargetCandidates } from './targets.ts';
 

@@ -1,6 +1,6 @@
 /** Resolves a fault target, such as `leader` or `random:2`, to member IDs. */
 
-import type { FaultTarget } from '#api/faults/faults.ts';
+import type { FaultTarget } from '#api/faults/definition/settings.ts';
 import { majorityOf } from '#base/majority.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { Random } from '#engine/ports/random.ts';

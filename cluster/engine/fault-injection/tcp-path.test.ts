@@ -1,11 +1,11 @@
 // @module-tag sampled
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { healthyLink } from '#api/faults/definition/member-faults.ts';
 import { createSeededRandom } from '#base/seeded-random.ts';
 import { SimClock } from '#verify/simulator/clock.ts';
 import { Scheduler } from '#verify/simulator/scheduler.ts';
 import type { LinkEffects } from './faulty-link.ts';
-import { healthyLink } from './member-faults.ts';
 import { TcpPath, TcpStream, windowBytes } from './tcp-path.ts';
 
 function setUp(effects: Partial<LinkEffects> = {}) {

@@ -2,9 +2,10 @@
  * Applies link faults to TCP streams in one direction (faults F06 to F13). A stream is never changed, so a cut
  * holds its data until healing, as TCP retransmits it, and a lost segment delays itself and all that follow.
  */
+
+import { healthyLink } from '#api/faults/definition/member-faults.ts';
 import type { Stop } from '#base/scope.ts';
 import type { LinkDependencies, LinkEffects } from './faulty-link.ts';
-import { healthyLink } from './member-faults.ts';
 
 /** Emulates the TCP window: the sender must pause while a stream holds more than this. */
 export const windowBytes = 256 * 1024;

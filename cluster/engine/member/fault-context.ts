@@ -1,9 +1,9 @@
 /** Holds a member process's injected faults, which can be set before its replica exists. */
 
 import { isDeepStrictEqual } from 'node:util';
+import { type MemberFaults, noMemberFaults } from '#api/faults/definition/member-faults.ts';
 import type { MemberId } from '#base/ids.ts';
 import { FaultyPorts } from '#engine/fault-injection/faulty-ports.ts';
-import { type MemberFaults, noMemberFaults } from '#engine/fault-injection/member-faults.ts';
 import type { Disk } from '#engine/ports/disk.ts';
 import { createClock } from '#engine/runtime/clock.ts';
 import { createRandom } from '#engine/runtime/random.ts';

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { noDiskFaults } from '#api/faults/definition/member-faults.ts';
 import { ok, type Result } from '#base/result.ts';
-import { noDiskFaults, wrapDisk } from '#engine/fault-injection/disk-faults.ts';
+import { wrapDisk } from '#engine/fault-injection/disk-faults.ts';
 import { type OpenedWal, openWal } from '#engine/wal/open.ts';
 import { identity, TestDirectory } from '#engine/wal/testing/directory.ts';
 import { SimClock } from '#verify/simulator/clock.ts';

@@ -1,7 +1,7 @@
 /** A replica's dependencies, configuration and callbacks. */
 
 import type { EnsembleSettings } from '#api/ensemble/settings.ts';
-import type { Safeguards } from '#api/faults/faults.ts';
+import type { Safeguards } from '#api/faults/safeguards.ts';
 import type { ClusterId, MemberId } from '#base/ids.ts';
 import type { MemberIdentity } from '#base/membership.ts';
 import type { Stop } from '#base/scope.ts';

@@ -4,7 +4,7 @@
  * at half of the machine's free memory.
  */
 import { freemem } from 'node:os';
-import type { Starvation } from '#engine/fault-injection/member-faults.ts';
+import type { Starvation } from '#api/faults/definition/member-faults.ts';
 import type { Clock } from '#engine/ports/clock.ts';
 
 /** The kernel's default quota period (`cpu.cfs_period_us`). */

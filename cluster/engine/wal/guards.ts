@@ -1,4 +1,4 @@
-/** WAL safeguards, which only drills disable to demonstrate their purpose (api/faults/faults.ts). */
+/** WAL safeguards, which only drills disable to demonstrate their purpose (api/faults/safeguards.ts). */
 export interface LogGuards {
   /** When off, a directory that needs repair from peers fails to open. */
   readonly logRepair: 'on' | 'off';

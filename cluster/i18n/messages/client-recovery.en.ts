@@ -3,11 +3,6 @@ import { defineErrors } from '../define-errors.ts';
 import { defineMessages } from '../message.ts';
 
 export const clientRecoveryMessages = defineMessages('clientRecovery', {
-  disconnect: 'the connection of {client} was dropped',
-  cut: '{client} was cut off from every member',
-  expire: 'an expiry was forced on {client}',
-  loseReply: 'a fault was set to discard the reply to the next write of {client}',
-  loseReplyIn: 'a fault was set to discard the reply to the next write of {client} in {path}',
   replyLost: 'The write to {path} was applied. {client} lost its connection instead of receiving the reply.',
   noReplyLost: 'The session ended before a matching write, so no reply was lost.',
   reconnectionCause: 'a client reconnected while every member was healthy',

@@ -5,11 +5,6 @@ import type { clientRecoveryErrors, clientRecoveryMessages } from './client-reco
 
 export const clientRecovery: Translation<typeof clientRecoveryMessages> &
   ErrorTranslation<typeof clientRecoveryErrors> = {
-  disconnect: '{client} 的连接被断开',
-  cut: '{client} 与所有成员断网',
-  expire: '{client} 被强制过期',
-  loseReply: '{client} 下一次写入的响应将被丢弃',
-  loseReplyIn: '{client} 在 {path} 中下一次写入的响应将被丢弃',
   replyLost: '对 {path} 的写入已应用。{client} 没有收到响应，而是失去了连接。',
   noReplyLost: '会话在出现匹配的写入之前已结束，因此没有丢失响应。',
   reconnectionCause: '成员均正常，但有客户端重连',

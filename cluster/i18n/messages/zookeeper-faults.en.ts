@@ -7,26 +7,10 @@ export const zookeeperFaultsMessages = defineMessages('zookeeperFaults', {
   settingUnavailable: 'The setting {setting} of {kind} is unavailable on this engine. {reason}',
   needsInstrumentation: 'It requires code inside the server, and ZooKeeper runs unmodified.',
   needsFileSystem: 'Intercepting the disk writes of a JVM requires root or a native library.',
-  needsClock: 'Changing the clock of a JVM requires root or a native library.',
   needsMembership: 'Muster does not add or remove ZooKeeper servers.',
-  hasEpochFiles: 'ZooKeeper stores epochs instead of a term and vote; use currentEpoch or acceptedEpoch.',
-  tcpKeepsOrder: 'TCP discards duplicates and restores the order before ZooKeeper reads the data.',
-  raftHasNoEpochFiles: 'Embedded members have no epoch files; use hardState.',
-  raftHasOwnLogFormat: 'Embedded members have another log format; use log.',
-  raftHasNoMyid: 'Embedded members have no separate myid file; use directory.',
-  raftHasNoZooCfg: 'Embedded members have no zoo.cfg, java.env or myid file.',
   raftHasWriteErrors: 'Use writeErrors to make the disk of an embedded member fail.',
 
   // Invalid configuration errors.
-  needsNameAndValue: 'setting={what} requires a name and a value, such as name=initLimit value=2.',
-  confinedProperty: 'A fault cannot set {name}: the server must keep to its own directory and ports.',
-  unusedSetting: 'setting={what} does not use a {name}. Remove that setting.',
-  needsId: 'setting=memberId requires a value from 1 to 255.',
-  needsIds: 'setting=serverList requires up to {max} server ids from 1 to 255, such as value=1,2,4.',
-  needsSubdomain:
-    'setting=peerNames requires a value of lowercase letters and digits, such as value=staging.',
-  needsHeapSize: 'setting=heapSize requires a value from {min} to {max}, in MiB.',
-  znodeTooLarge: 'sizeBytes can exceed {max} only with mode=publish.',
   needsHostsFile:
     'Member {id} would query DNS for the names. Use Java 9 or newer, add {option} to conf/java.env of every server, and restart them.',
   permissionsIgnored:

@@ -21,7 +21,6 @@ export const en = {
   'replay.follows@paxos': 'Member {member} follows {leader}, ballot {term}',
   'metrics.term@paxos': 'Promised ballot',
   'metrics.term.help@paxos': 'Each increase is a new phase 1. The last digit identifies the proposer.',
-  'faults.choice.hardState@paxos': 'the promised ballot',
   'backups.fact.index@paxos': 'Slot',
   'log.grid@paxos': 'Accepted values of each member by slot',
   'log.index@paxos': 'Slot',

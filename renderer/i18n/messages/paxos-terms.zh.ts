@@ -24,7 +24,6 @@ export const zh = {
   'replay.follows@paxos': '成员 {member} 跟随 {leader}，提案编号 {term}',
   'metrics.term@paxos': '已承诺的提案编号',
   'metrics.term.help@paxos': '每次增加都代表一次新的第一阶段。末位数字标识提议者。',
-  'faults.choice.hardState@paxos': '已承诺的提案编号',
   'backups.fact.index@paxos': '槽位',
   'log.grid@paxos': '各成员按槽位排列的已接受值',
   'log.index@paxos': '槽位',

@@ -1,9 +1,11 @@
 /** Lists active faults with their remaining time, and heals one or all of them. */
+
 import { CalendarClock, ChevronDown, ChevronRight, CircleCheck, HeartPulse, Undo2 } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
+import { faultCatalogue } from '#api/faults/catalogue.ts';
 import type { FaultRecord } from '#api/faults/faults.ts';
 import { stopwatch } from '#renderer/format/time.ts';
-import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { routeHash } from '#renderer/store/route.ts';
 import { selectIsLive, selectNow } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
@@ -17,7 +19,6 @@ import { FailureText } from '../shared/text/failure-text.tsx';
 import { ServerText } from '../shared/text/server-text.tsx';
 import { formatMemberList } from './fault-description.ts';
 import { FaultDetails } from './fault-details.tsx';
-import { faultNames } from './fault-groups.ts';
 
 export function ActiveFaults({ faults }: { readonly faults: readonly FaultRecord[] }) {
   const t = useTranslate();
@@ -102,12 +103,13 @@ function RunningSchedule() {
 
 function ActiveFault({ record }: { readonly record: FaultRecord }) {
   const t = useTranslate();
+  const localize = useLocalize();
   const live = useSelect(selectIsLive);
   const healing = useCommand('fault.heal');
   const [open, setOpen] = useState(record.state === 'stuck');
   const { id, request, members, state } = record;
   const Chevron = open ? ChevronDown : ChevronRight;
-  const name = t(faultNames[request.fault.kind]);
+  const name = localize(faultCatalogue[request.fault.kind].texts.title);
   const [stuck] = healing.state.kind === 'done' ? healing.state.value.stuck : [];
   return (
     <li className="rounded-md border border-line px-2.5 py-2">

@@ -2,21 +2,17 @@
 
 import { Zap } from 'lucide-react';
 import { useState } from 'react';
+import { faultCatalogue, faultLabel } from '#api/faults/catalogue.ts';
 import { type FaultOf, isClientTarget } from '#api/faults/faults.ts';
-import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import { clientPreviews } from '#api/faults/kinds/client.ts';
+import { useEngine, useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Field, TextInput } from '#renderer/ui/field.tsx';
 import { CommandError } from '../shared/commands/command-error.tsx';
 import { useCommand } from '../shared/commands/use-command.ts';
 import { ClientTestPanel } from './client-test-panel.tsx';
-import { clientEffects } from './fault-description.ts';
 
-const actions = [
-  ['disconnect', 'faults.choice.disconnect'],
-  ['cut', 'faults.client.cut'],
-  ['expire', 'faults.choice.expire'],
-  ['loseReply', 'faults.choice.loseReply'],
-] as const;
+const modes = ['disconnect', 'cut', 'expire', 'loseReply'] as const;
 
 export function ClientFaultForm(props: { readonly target: string; readonly onInjected: () => void }) {
   const t = useTranslate();
@@ -44,12 +40,15 @@ export function ClientFaultForm(props: { readonly target: string; readonly onInj
 
 function SingleFault({ target, onInjected }: { readonly target: string; readonly onInjected: () => void }) {
   const t = useTranslate();
+  const localize = useLocalize();
+  const engine = useEngine();
+  const labelOf = (name: string) => localize(faultLabel(engine, 'client', name));
   const { state, send } = useCommand('fault.inject');
   const [mode, setMode] = useState<FaultOf<'client'>['mode']>('disconnect');
   const [path, setPath] = useState('');
   return (
     <form
-      aria-label={t('faults.name.client')}
+      aria-label={localize(faultCatalogue.client.texts.title)}
       className="flex flex-col gap-2"
       onSubmit={async (event) => {
         event.preventDefault();
@@ -58,8 +57,8 @@ function SingleFault({ target, onInjected }: { readonly target: string; readonly
         if (injected.ok) onInjected();
       }}
     >
-      <fieldset aria-label={t('faults.field.mode')} className="flex flex-col gap-2">
-        {actions.map(([action, label]) => (
+      <fieldset aria-label={labelOf('mode')} className="flex flex-col gap-2">
+        {modes.map((action) => (
           <label key={action} className="flex items-start gap-2">
             <input
               type="radio"
@@ -69,8 +68,10 @@ function SingleFault({ target, onInjected }: { readonly target: string; readonly
               onChange={() => setMode(action)}
             />
             <span>
-              <span className="block font-medium first-letter:uppercase">{t(label)}</span>{' '}
-              <span className="block text-xs text-ink-2">{t(clientEffects[action])}</span>
+              <span className="block font-medium first-letter:uppercase">
+                {action === 'cut' ? t('faults.client.cut') : labelOf(action)}
+              </span>{' '}
+              <span className="block text-xs text-ink-2">{localize(clientPreviews[action])}</span>
             </span>
           </label>
         ))}

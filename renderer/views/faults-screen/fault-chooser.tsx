@@ -1,14 +1,15 @@
 /** Radio list of fault types, grouped by layer, with arrow-key navigation. */
+
 import { type KeyboardEvent, useRef } from 'react';
+import { faultCatalogue, isFaultSupported } from '#api/faults/catalogue.ts';
 import { kindUnavailableReason } from '#api/faults/fault-support.ts';
 import type { FaultKind } from '#api/faults/faults.ts';
-import { isFaultSupported } from '#engine/fault-injection/catalogue.ts';
-import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectEngine } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { useHost } from '../shared/context/host-context.tsx';
-import { faultGroups, faultNames } from './fault-groups.ts';
+import { faultGroups } from './fault-groups.ts';
 
 const steps: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
 
@@ -17,6 +18,7 @@ export function FaultChooser(props: {
   readonly onChoose: (kind: FaultKind) => void;
 }) {
   const t = useTranslate();
+  const localize = useLocalize();
   const { platform } = useHost();
   const engine = useSelect(selectEngine);
   const list = useRef<HTMLDivElement>(null);
@@ -64,7 +66,7 @@ export function FaultChooser(props: {
               )}
             >
               <span>
-                {t(faultNames[kind])}
+                {localize(faultCatalogue[kind].texts.title)}
                 {!isFaultSupported(kind, platform) && (
                   <span className="block text-2xs text-warn">{t('common.unsupported')}</span>
                 )}

@@ -1,25 +1,23 @@
 /** A fault's description, seed, and log of injection and healing actions. */
+
+import { faultCatalogue } from '#api/faults/catalogue.ts';
 import type { FaultRecord } from '#api/faults/faults.ts';
-import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { ServerText } from '../shared/text/server-text.tsx';
 import { useFormats } from '../shared/text/use-formats.ts';
-import { describeFaultEffect } from './fault-description.ts';
+import { useFaultPreview } from './fault-description.ts';
 
 export function FaultDetails({ record }: { readonly record: FaultRecord }) {
   const t = useTranslate();
   const localize = useLocalize();
   const formats = useFormats();
+  const preview = useFaultPreview();
   const { request, members, done } = record;
   return (
     <div className="flex flex-col gap-1 text-xs text-ink-2">
-      <p>
-        {members.length === 0
-          ? t('faults.noneAffected')
-          : describeFaultEffect({ t, formats }, request.fault, members)}
-      </p>
+      <p>{members.length === 0 ? t('faults.noneAffected') : preview(request.fault, members)}</p>
       {record.state !== 'healed' && (
-        <p>{t('faults.undo', { what: localize(faultCatalogue[request.fault.kind].undo) })}</p>
+        <p>{t('faults.undo', { what: localize(faultCatalogue[request.fault.kind].texts.undo) })}</p>
       )}
       <p className="font-mono">{record.id}</p>
       <p hidden={request.seed === null}>

@@ -2,9 +2,9 @@
 
 import { CalendarPlus, Dices, Zap } from 'lucide-react';
 import { useState } from 'react';
+import { faultCatalogue } from '#api/faults/catalogue.ts';
 import { availableFields, faultRefusal } from '#api/faults/fault-support.ts';
 import type { FaultRequest } from '#api/faults/faults.ts';
-import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
 import { capitalize } from '#i18n/template.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectEngine, selectIsLive } from '#renderer/store/selectors.ts';
@@ -18,7 +18,6 @@ import { useFormats } from '../shared/text/use-formats.ts';
 import { ClientFaultForm } from './client-fault-form.tsx';
 import { FaultChooser } from './fault-chooser.tsx';
 import { type FaultDraft, newDraft, parseDraft } from './fault-draft.ts';
-import { faultNames } from './fault-groups.ts';
 import { FaultPreview, FaultRefusal } from './fault-preview.tsx';
 import { randomSeed } from './seed.ts';
 import { SettingInput } from './setting-input.tsx';
@@ -87,7 +86,7 @@ function FaultForm(props: FormProps) {
   const isRunning = injecting.state.kind === 'running' || injecting.traffic.kind === 'running';
   return (
     <form
-      aria-label={t(faultNames[draft.kind])}
+      aria-label={localize(faultCatalogue[draft.kind].texts.title)}
       className="flex min-h-0 min-w-0 grow flex-col overflow-y-auto"
       onSubmit={(event) => {
         event.preventDefault();
@@ -95,8 +94,8 @@ function FaultForm(props: FormProps) {
       }}
     >
       <div className="min-h-36 grow overflow-y-auto px-4 py-3">
-        <h2 className="text-lg font-semibold">{t(faultNames[draft.kind])}</h2>
-        <p className="text-ink-2">{capitalize(localize(faultCatalogue[draft.kind].what))}</p>
+        <h2 className="text-lg font-semibold">{localize(faultCatalogue[draft.kind].texts.title)}</h2>
+        <p className="text-ink-2">{capitalize(localize(faultCatalogue[draft.kind].texts.what))}</p>
         <div className="mt-2 mb-1 flex flex-wrap gap-x-4 gap-y-1">
           <Field
             label={t('faults.target')}
@@ -161,6 +160,7 @@ function Settings({ draft, invalid, onChange }: PartProps) {
   return availableFields(useSelect(selectEngine), draft.kind).map((field) => (
     <SettingInput
       key={field.name}
+      kind={draft.kind}
       field={field}
       value={draft.values[field.name] === undefined ? field.defaultValue : (draft.values[field.name] ?? null)}
       isInvalid={invalid.has(field.name)}

@@ -1,10 +1,13 @@
-/** Display names of the fault types, and their grouping by layer. */
+/** The kinds of fault, grouped by layer. */
+
+import { faultCatalogue, faultKinds } from '#api/faults/catalogue.ts';
 import type { FaultKind } from '#api/faults/faults.ts';
-import { type FaultMetadata, faultCatalogue } from '#engine/fault-injection/catalogue.ts';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 
+type Layer = (typeof faultCatalogue)[FaultKind]['layer'];
+
 export interface FaultGroup {
-  readonly layer: FaultMetadata['layer'];
+  readonly layer: Layer;
   readonly label: LabelKey;
   readonly kinds: readonly FaultKind[];
 }
@@ -15,41 +18,10 @@ const layers = {
   disk: 'faults.layer.disk',
   control: 'faults.layer.control',
   store: 'faults.layer.store',
-} as const satisfies Record<FaultMetadata['layer'], LabelKey>;
-
-const rows = Object.entries(faultCatalogue) as [FaultKind, FaultMetadata][];
+} as const satisfies Record<Layer, LabelKey>;
 
 export const faultGroups: readonly FaultGroup[] = Object.entries(layers).map(([layer, label]) => ({
-  layer: layer as FaultMetadata['layer'],
+  layer: layer as Layer,
   label,
-  kinds: rows.flatMap(([kind, row]) => (row.layer === layer ? [kind] : [])),
+  kinds: faultKinds.filter((kind) => faultCatalogue[kind].layer === layer),
 }));
-
-export const faultNames: Readonly<Record<FaultKind, LabelKey>> = {
-  kill: 'faults.name.kill',
-  stop: 'faults.name.stop',
-  pause: 'faults.name.pause',
-  starve: 'faults.name.starve',
-  crashAt: 'faults.name.crashAt',
-  partition: 'faults.name.partition',
-  oneWayPartition: 'faults.name.oneWayPartition',
-  partialPartition: 'faults.name.partialPartition',
-  delayLinks: 'faults.name.delayLinks',
-  unreliableLinks: 'faults.name.unreliableLinks',
-  throttleLinks: 'faults.name.throttleLinks',
-  breakConnections: 'faults.name.breakConnections',
-  clientLinks: 'faults.name.clientLinks',
-  client: 'faults.name.client',
-  slowDisk: 'faults.name.slowDisk',
-  writeErrors: 'faults.name.writeErrors',
-  tornWrite: 'faults.name.tornWrite',
-  flipBits: 'faults.name.flipBits',
-  ignoreFsync: 'faults.name.ignoreFsync',
-  deleteFiles: 'faults.name.deleteFiles',
-  skewClock: 'faults.name.skewClock',
-  misconfigure: 'faults.name.misconfigure',
-  addInvalidMember: 'faults.name.addInvalidMember',
-  startRemovedMember: 'faults.name.startRemovedMember',
-  disruptApply: 'faults.name.disruptApply',
-  load: 'faults.name.load',
-};

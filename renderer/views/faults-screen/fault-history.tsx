@@ -1,8 +1,10 @@
 /** The injected faults, kills and pauses since the instance started, newest first, each with a Repeat button. */
+
 import { RotateCcw } from 'lucide-react';
 import { useMemo, useState } from 'react';
+import { faultCatalogue } from '#api/faults/catalogue.ts';
 import type { FaultRecord, FaultRequest } from '#api/faults/faults.ts';
-import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
@@ -11,7 +13,6 @@ import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
 import { useFormats } from '../shared/text/use-formats.ts';
 import { FaultDetails } from './fault-details.tsx';
-import { faultNames } from './fault-groups.ts';
 import { withManualFaults } from './manual-faults.ts';
 
 /** Older faults remain visible in the events. */
@@ -71,10 +72,11 @@ function Row(props: {
   readonly onRepeat: (request: FaultRequest) => void;
 }) {
   const t = useTranslate();
+  const localize = useLocalize();
   const { clock, duration } = useFormats();
   const { record, isOpen } = props;
   const { id, request, members, state, injectedAtMs, healedAtMs } = record;
-  const name = t(faultNames[request.fault.kind]);
+  const name = localize(faultCatalogue[request.fault.kind].texts.title);
   return (
     <tbody className={classNames('border-t border-line', isOpen ? 'bg-sunken' : 'hover:bg-hover')}>
       <tr>

@@ -1,14 +1,14 @@
 /** Previews a fault. The server resolves the targets with the same seed as the real injection. */
 import { CircleAlert, Target } from 'lucide-react';
+import { faultCatalogue } from '#api/faults/catalogue.ts';
 import type { FaultRequest } from '#api/faults/faults.ts';
-import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useQuery } from '../shared/commands/use-query.ts';
 import { FailureText } from '../shared/text/failure-text.tsx';
 import { ServerText } from '../shared/text/server-text.tsx';
 import { useFormats } from '../shared/text/use-formats.ts';
-import { describeFaultDuration, describeFaultEffect } from './fault-description.ts';
+import { describeFaultDuration, useFaultPreview } from './fault-description.ts';
 
 /** Polled because role-based targets change with the leader. */
 const everyMs = 2_000;
@@ -28,6 +28,7 @@ function Plan({ request }: { readonly request: FaultRequest }) {
   const t = useTranslate();
   const localize = useLocalize();
   const formats = useFormats();
+  const preview = useFaultPreview();
   const { query } = useQuery('fault.plan', request, { everyMs });
   const plan = query.last?.value ?? null;
   if (plan === null)
@@ -44,14 +45,12 @@ function Plan({ request }: { readonly request: FaultRequest }) {
       <Target size="1rem" className="mt-0.5 shrink-0 text-bad" aria-hidden />
       <div className="min-w-0">
         <p className="font-medium">
-          {members.length === 0
-            ? t('faults.noneAffected')
-            : describeFaultEffect(context, request.fault, members)}
+          {members.length === 0 ? t('faults.noneAffected') : preview(request.fault, members)}
         </p>
         <p className="text-ink-2">
           {t('common.sentences', {
             first: describeFaultDuration(context, request),
-            second: t('faults.undo', { what: localize(faultCatalogue[request.fault.kind].undo) }),
+            second: t('faults.undo', { what: localize(faultCatalogue[request.fault.kind].texts.undo) }),
           })}
         </p>
         {links.length > 0 && (

@@ -1,10 +1,12 @@
 /** The Schedule tab. Schedules run on the server and continue after the window closes. */
+
 import { Play, Square, Trash2 } from 'lucide-react';
+import { faultCatalogue } from '#api/faults/catalogue.ts';
 import type { FaultSchedule, ScheduleView } from '#api/faults/fault-plans.ts';
 import { faultSchedule } from '#api/faults/fault-plans.ts';
 import type { FaultRequest } from '#api/faults/faults.ts';
 import { stopwatch } from '#renderer/format/time.ts';
-import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectIsLive, selectNow } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button, IconButton } from '#renderer/ui/button.tsx';
@@ -16,7 +18,6 @@ import { useQuery } from '../shared/commands/use-query.ts';
 import { FailureText } from '../shared/text/failure-text.tsx';
 import { ServerText } from '../shared/text/server-text.tsx';
 import { useFormats } from '../shared/text/use-formats.ts';
-import { faultNames } from './fault-groups.ts';
 
 export interface ScheduleDraft {
   readonly steps: readonly FaultRequest[];
@@ -105,6 +106,7 @@ function Steps(props: {
   readonly onRemove?: (position: number) => void;
 }) {
   const t = useTranslate();
+  const localize = useLocalize();
   const { elapsed } = useFormats();
   return (
     <ol className="mt-2 flex flex-col gap-1">
@@ -119,7 +121,7 @@ function Steps(props: {
           )}
         >
           <span className="w-4 text-right text-xs text-ink-3">{position + 1}</span>
-          {t(faultNames[request.fault.kind])}
+          {localize(faultCatalogue[request.fault.kind].texts.title)}
           <span className="text-xs text-ink-2">→ {request.target}</span>
           <span className="ml-auto text-xs text-ink-2">{elapsed(request.durationMs ?? 0)}</span>
           {props.onRemove !== undefined && (

@@ -1,31 +1,31 @@
 /** Input for one fault parameter, with its unit and valid range. */
+
+import { faultLabel } from '#api/faults/catalogue.ts';
 import type { FaultField } from '#api/faults/fault-fields.ts';
-import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import type { FaultKind } from '#api/faults/faults.ts';
+import { useEngine, useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Checkbox } from '#renderer/ui/checkbox.tsx';
 import { Field, Select, TextInput } from '#renderer/ui/field.tsx';
 import { useFormats } from '../shared/text/use-formats.ts';
-import {
-  choiceLabels,
-  fieldLabel,
-  formatFieldValue,
-  isFraction,
-  parseFieldValue,
-  unitOf,
-} from './field-format.ts';
+import { formatFieldValue, isFraction, parseFieldValue, unitOf } from './field-format.ts';
 import { TargetPicker } from './target-picker.tsx';
 
 type Value = string | number | boolean | null;
 
 export function SettingInput(props: {
+  readonly kind: FaultKind;
   readonly field: FaultField;
   readonly value: Value;
   readonly isInvalid: boolean;
   readonly onChange: (value: Value) => void;
 }) {
   const t = useTranslate();
-  const { field, value, isInvalid, onChange } = props;
+  const localize = useLocalize();
+  const engine = useEngine();
+  const { kind, field, value, isInvalid, onChange } = props;
   const rangeHint = useRangeHint(field);
-  const label = t(fieldLabel(field));
+  const labelOf = (name: string) => localize(faultLabel(engine, kind, name));
+  const label = labelOf(field.name);
   if (field.type === 'flag')
     return (
       <div className="self-end pb-6">
@@ -53,7 +53,7 @@ export function SettingInput(props: {
             <Select {...ids} value={String(value)} onChange={({ target }) => onChange(target.value)}>
               {field.choices.map((choice) => (
                 <option key={choice} value={choice}>
-                  {t(choiceLabels[choice] ?? 'faults.choice.anywhere')}
+                  {labelOf(choice)}
                 </option>
               ))}
             </Select>

@@ -1,7 +1,8 @@
 /** The dialog that tests one client, or injects a fault into it and then shows the account on the Overview. */
 
 import { lazy, useRef, useState } from 'react';
-import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import { faultCatalogue } from '#api/faults/catalogue.ts';
+import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { entryRoutes } from '#renderer/store/route.ts';
 import { selectIsPractice } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
@@ -21,6 +22,7 @@ interface Client {
 
 export function useClientFault() {
   const t = useTranslate();
+  const localize = useLocalize();
   const { navigate } = useOperations();
   const isPractice = useSelect(selectIsPractice);
   const opener = useRef<HTMLElement | null>(null);
@@ -33,7 +35,7 @@ export function useClientFault() {
   const dialog = client !== null && (
     <DialogBoundary onClose={close}>
       <Dialog
-        title={t('faults.name.client')}
+        title={localize(faultCatalogue.client.texts.title)}
         closeLabel={t('common.close')}
         open
         returnTo={opener}

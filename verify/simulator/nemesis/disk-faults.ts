@@ -1,6 +1,6 @@
 /** Disk faults. Those that lose data are limited by `DamageBudget`. */
 
-import { noDiskFaults } from '#engine/fault-injection/disk-faults.ts';
+import { noDiskFaults } from '#api/faults/definition/member-faults.ts';
 import { Violation } from '#features/shared/checkers/violation.ts';
 import type { SimMember } from '../member.ts';
 import { type FaultContext, type Heal, pickRunning, recordFault } from './context.ts';

@@ -1,6 +1,7 @@
 /** Network faults on peer and client links. */
+
+import { healthyLink, type LinkFault } from '#api/faults/definition/member-faults.ts';
 import type { MemberId } from '#base/ids.ts';
-import { healthyLink, type LinkFault } from '#engine/fault-injection/member-faults.ts';
 import type { Direction } from '../network.ts';
 import { type FaultContext, type Heal, pickRunning, recordFault } from './context.ts';
 

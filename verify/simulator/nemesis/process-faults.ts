@@ -1,6 +1,6 @@
 /** Process and clock faults. */
 
-import type { CrashPoint } from '#api/faults/faults.ts';
+import type { CrashPoint } from '#api/faults/definition/settings.ts';
 import { wallEpochMs } from '../clock.ts';
 import type { SimMember } from '../member.ts';
 import { type FaultContext, type Heal, pickRunning, recordFault } from './context.ts';

@@ -3,6 +3,7 @@
 import { appendFileSync, existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Outcome } from '#api/errors.ts';
+import type { MemberFaults } from '#api/faults/definition/member-faults.ts';
 import type { MisplacedDirectory } from '#api/findings/health.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { MemberFolders } from '#control/supervisor/data-folder.ts';
@@ -10,7 +11,6 @@ import type { EnsembleStore } from '#control/supervisor/ensemble-store.ts';
 import type { StartError } from '#control/supervisor/failures.ts';
 import type { MemberDriver } from '#control/supervisor/member-driver.ts';
 import type { ProcessListener, SpawnedProcess } from '#control/supervisor/spawn-port.ts';
-import type { MemberFaults } from '#engine/fault-injection/member-faults.ts';
 import type { FatalReason } from '#engine/member/protocol/member-messages.ts';
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';
 import { errorText } from '#i18n/error.ts';

@@ -1,8 +1,8 @@
-/** The IPC schema of a member's injected faults (fault/member-faults.ts). */
+/** The IPC schema of a member's injected faults (api/faults/definition/member-faults.ts). */
 import { z } from 'zod';
-import { crashPoint } from '#api/faults/faults.ts';
+import type { MemberFaults } from '#api/faults/definition/member-faults.ts';
+import { crashPoint } from '#api/faults/definition/settings.ts';
 import { member } from '#api/member-id.ts';
-import type { MemberFaults } from '#engine/fault-injection/member-faults.ts';
 
 const probability = z.number().min(0).max(1);
 const milliseconds = z.number().nonnegative();

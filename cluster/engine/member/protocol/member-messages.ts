@@ -11,7 +11,7 @@ import { displayText } from '#api/display-text.ts';
 import { embeddedEngineName } from '#api/engine/engine-schemas.ts';
 import { memberReport } from '#api/ensemble/ensemble.ts';
 import { ensembleSettings } from '#api/ensemble/settings.ts';
-import { safeguards } from '#api/faults/faults.ts';
+import { safeguards } from '#api/faults/safeguards.ts';
 import { memberEventKinds } from '#api/history/events.ts';
 import { logPage } from '#api/history/log.ts';
 import { member } from '#api/member-id.ts';

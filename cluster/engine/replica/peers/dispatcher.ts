@@ -1,5 +1,5 @@
 /** Routes incoming peer messages to components, and rejects messages from removed members. */
-import type { Safeguards } from '#api/faults/faults.ts';
+import type { Safeguards } from '#api/faults/safeguards.ts';
 import { unreachable } from '#base/assert.ts';
 import type { MemberIdentity } from '#base/membership.ts';
 import type { Network } from '#engine/ports/network.ts';

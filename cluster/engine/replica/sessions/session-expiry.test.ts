@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type DiskFaults, noDiskFaults } from '#engine/fault-injection/disk-faults.ts';
+import { type DiskFaults, noDiskFaults } from '#api/faults/definition/member-faults.ts';
 import { create } from '#engine/store/testing/log.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';
 

@@ -1,8 +1,8 @@
 // @module-tag slow-file
 import { describe, expect, it } from 'vitest';
 import { defaultSettings } from '#api/ensemble/settings.ts';
+import { noDiskFaults } from '#api/faults/definition/member-faults.ts';
 import { type MemberId, nextIndex, zxid } from '#base/ids.ts';
-import { noDiskFaults } from '#engine/fault-injection/disk-faults.ts';
 import { create, setData } from '#engine/store/testing/log.ts';
 import type { TestClient } from '../testing/test-client.ts';
 import { VirtualEnsemble } from '../testing/virtual-ensemble.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
+import { faultCatalogue } from '#api/faults/catalogue.ts';
 import { type FaultKind, faultRequest, fault as faultSchema } from '#api/faults/faults.ts';
 import { noDrills } from '#app/testing/fake-supervisor.ts';
 import { ok } from '#base/result.ts';
 import { follows, leads, stopped } from '#control/supervisor/testing/sample-ensemble.ts';
-import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
 import { inChinese } from '#i18n/chinese.ts';
 import { accountHandlers } from './handlers.ts';
 import { down, ledIn, Scene } from './testing/scene.ts';
@@ -62,7 +62,7 @@ describe('the account of a failure', () => {
     expect(scene.texts.map(([cause]) => cause)).toEqual(['Member 2 was killed.', 'Member 3 was killed.']);
   });
 
-  it('describes a lost quorum while it lasts, and then its end', () => {
+  it('describes a lost quorum while it lifetime, and then its end', () => {
     const scene = new Scene()
       .set([leads, down, down], 'noQuorum')
       .event('memberKilled', 2)

@@ -2,6 +2,7 @@
 
 import type { EngineName } from '#api/engine/engines.ts';
 import type { ChangeKind } from '#api/ensemble/changes.ts';
+import { faultCatalogue } from '#api/faults/catalogue.ts';
 import type { Fault, FaultRecord } from '#api/faults/faults.ts';
 import { findingText, membersOf } from '#api/findings/findings.ts';
 import type { HealthReason } from '#api/findings/health.ts';
@@ -13,7 +14,6 @@ import { accountCausesMessages as messages } from '#i18n/messages/account-causes
 import { openingMessages } from '#i18n/messages/opening.en.ts';
 import { timelineMessages } from '#i18n/messages/timeline.en.ts';
 import { hasTimedOutDisconnected, type ObservedSession } from '../client-history/session-history.ts';
-import { faultEffect } from './fault-effects.ts';
 
 /**
  * How well each kind explains a failure. Muster has observed an exit, a pause, a fault or damaged data itself. A symptom, such as
@@ -105,7 +105,8 @@ export function faultCause({
     isCut
       ? timelineMessages.cutOff({ who: client?.name ?? who })
       : timelineMessages.fault({ fault: termText(fault.kind), who: client?.name ?? who });
-  const text: Phrase = ({ who, count }) => faultEffect(fault, client?.name ?? who, count);
+  const text: Phrase = ({ who, count }) =>
+    faultCatalogue[fault.kind].account(fault, { who: client?.name ?? who, count });
   return {
     kind: 'fault',
     atMs,

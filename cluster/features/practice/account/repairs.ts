@@ -1,12 +1,12 @@
 /** The repairs of a failure: who has made each one, and its texts. */
 
+import { faultCatalogue } from '#api/faults/catalogue.ts';
 import type { ComponentRepair, FaultRecord } from '#api/faults/faults.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { LaneMark, RepairActor, TimeRange } from '#api/history/timeline.ts';
 import { longestOf } from '#api/timeline/interruptions.ts';
 import { endOfStop } from '#api/timeline/story.ts';
 import { durationText } from '#base/duration-text.ts';
-import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
 import { nameMembers } from '#features/shared/timeline/member-names.ts';
 import { asTitle, type DisplayText, termText } from '#i18n/message.ts';
 import { repairMessages as messages } from '#i18n/messages/repair.en.ts';
@@ -85,8 +85,8 @@ export function faultRepair(
 ): Repair {
   const fault = termText(request.fault.kind);
   const by = ending === 'timedOut' ? 'timer' : 'operator';
-  const { site } = faultCatalogue[request.fault.kind];
-  if (ending === 'undone' || site === null)
+  const { component } = faultCatalogue[request.fault.kind];
+  if (ending === 'undone' || component === null)
     return {
       atMs,
       members,
@@ -94,7 +94,7 @@ export function faultRepair(
       action: client ? messages.undidClientFault({ client: client.name }) : messages.undidFault({ fault }),
       label: messages.undoneLabel,
     };
-  const action = client ? messages.repairedClient({ client: client.name }) : componentActions[site];
+  const action = client ? messages.repairedClient({ client: client.name }) : componentActions[component];
   return { atMs, members, by, action };
 }
 

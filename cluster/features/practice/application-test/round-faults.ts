@@ -1,12 +1,12 @@
 /** Injects the fault of a round, undoes it, and confirms that it has affected the application. */
 
+import type { ApplicationFaults } from '#api/faults/definition/member-faults.ts';
 import { faultRequest } from '#api/faults/faults.ts';
 import { isEnsembleServing } from '#api/findings/findings.ts';
 import { unreachable } from '#base/assert.ts';
 import { hexId } from '#base/ids.ts';
 import { majorityOf } from '#base/majority.ts';
 import { fail, ok } from '#base/result.ts';
-import type { ApplicationFaults } from '#engine/fault-injection/member-faults.ts';
 import { applicationTestMessages as messages } from '#i18n/messages/application-test.en.ts';
 import type { ObservedSession } from '../client-history/session-history.ts';
 import type { Observation } from './observation.ts';

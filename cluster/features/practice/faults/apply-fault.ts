@@ -1,7 +1,8 @@
-/** Performs the one-time action of a fault. Ongoing faults need none: they take effect through `MemberFaults`. */
+/** The actions of the kinds of fault that declare `hasAction`. A lasting condition takes effect through `MemberFaults`. */
 
 import type { ApiError } from '#api/errors.ts';
-import { unreachable } from '#base/assert.ts';
+import type { ActingKind } from '#api/faults/catalogue.ts';
+import type { Fault, FaultOf } from '#api/faults/faults.ts';
 import { ok, type Result } from '#base/result.ts';
 import { actOnClient } from './client-actions.ts';
 import type { FaultContext } from './fault-context.ts';
@@ -10,54 +11,51 @@ import { injectFileFault } from './file-faults.ts';
 import { addTwice, addUnreachable } from './membership-faults.ts';
 import { forEachTarget, pauseProcess, terminateProcess } from './process-faults.ts';
 
+type Actions = {
+  readonly [Kind in ActingKind]: (
+    context: FaultContext,
+    handle: FaultHandle,
+    fault: FaultOf<Kind>,
+  ) => Promise<Result<null, ApiError>>;
+};
+
+/** An action records each step of its undo in the handle before it makes the change. */
+const actions: Actions = {
+  kill: terminateTargets,
+  stop: terminateTargets,
+  pause: (context, handle) =>
+    forEachTarget(context, handle, async (member) => pauseProcess(context, handle, member)),
+  tornWrite: injectFileFault,
+  flipBits: injectFileFault,
+  deleteFiles: injectFileFault,
+  misconfigure: (context, handle, fault) =>
+    forEachTarget(context, handle, (member) =>
+      context.engine.misconfigure(context, handle, { member, fault }),
+    ),
+  addInvalidMember: (context, handle, { mode }) =>
+    (mode === 'duplicate' ? addTwice : addUnreachable)(context, handle),
+  startRemovedMember: startRemovedMembers,
+  load: (context, handle, load) =>
+    context.loads.start(handle, { load, servers: connectStringOf(context, handle) }),
+  client: async (context, handle, fault) => actOnClient(context, handle, fault),
+};
+
+const hasAction = (fault: Fault): fault is FaultOf<ActingKind> => Object.hasOwn(actions, fault.kind);
+
 export async function applyFault(
   context: FaultContext,
   handle: FaultHandle,
 ): Promise<Result<null, ApiError>> {
   const { fault } = handle.entry.record.request;
-  switch (fault.kind) {
-    case 'kill':
-    case 'stop':
-      return forEachTarget(context, handle, (member) =>
-        terminateProcess(context, handle, { member, mode: fault.kind }),
-      );
-    case 'pause':
-      return forEachTarget(context, handle, async (member) => pauseProcess(context, handle, member));
-    case 'tornWrite':
-    case 'flipBits':
-    case 'deleteFiles':
-      return injectFileFault(context, handle, fault);
-    case 'misconfigure':
-      return forEachTarget(context, handle, (member) =>
-        context.engine.misconfigure(context, handle, { member, fault }),
-      );
-    case 'addInvalidMember':
-      return fault.mode === 'duplicate' ? addTwice(context, handle) : addUnreachable(context, handle);
-    case 'startRemovedMember':
-      return startRemovedMembers(context, handle);
-    case 'load':
-      return context.loads.start(handle, { load: fault, servers: connectStringOf(context, handle) });
-    case 'client':
-      return actOnClient(context, handle, fault);
-    case 'starve':
-    case 'crashAt':
-    case 'partition':
-    case 'oneWayPartition':
-    case 'partialPartition':
-    case 'delayLinks':
-    case 'unreliableLinks':
-    case 'throttleLinks':
-    case 'breakConnections':
-    case 'clientLinks':
-    case 'slowDisk':
-    case 'writeErrors':
-    case 'ignoreFsync':
-    case 'skewClock':
-    case 'disruptApply':
-      return ok(null);
-    default:
-      return unreachable(fault);
-  }
+  const act = <Kind extends ActingKind>(kind: Kind, own: FaultOf<Kind>) =>
+    actions[kind](context, handle, own);
+  return hasAction(fault) ? act(fault.kind, fault) : ok(null);
+}
+
+function terminateTargets(context: FaultContext, handle: FaultHandle, { kind }: FaultOf<'kill' | 'stop'>) {
+  return forEachTarget(context, handle, (member) =>
+    terminateProcess(context, handle, { member, mode: kind }),
+  );
 }
 
 function connectStringOf({ view }: FaultContext, { members }: FaultHandle): string {

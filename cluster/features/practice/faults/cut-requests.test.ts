@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { affectedLinks } from '#api/faults/catalogue.ts';
 import type { DirectedLink } from '#api/faults/fault-plans.ts';
 import type { FaultRequest } from '#api/faults/faults.ts';
-import { affectedLinks } from '#engine/fault-injection/affected-links.ts';
 import { cutRequests } from './cut-requests.ts';
 
 const all = [1, 2, 3];

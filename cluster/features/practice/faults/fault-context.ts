@@ -18,7 +18,7 @@ import type { RemovedMemberProcesses } from './removed-member-processes.ts';
 
 export type FileFault = FaultOf<'tornWrite' | 'flipBits' | 'deleteFiles'>;
 
-/** The parts of fault injection that differ between engines. `api/faults/fault-support.ts` lists what each supports. */
+/** The parts of fault injection that differ between engines. Each kind in `api/faults/kinds` says where it is available. */
 export interface EngineFaults {
   /** Chooses the edits of a file fault without applying them. */
   planDamage(

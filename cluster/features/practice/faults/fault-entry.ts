@@ -1,9 +1,9 @@
 /** Schema of a fault journal entry: the public record plus the state needed to undo the fault. */
 
 import { z } from 'zod';
+import { faultCatalogue } from '#api/faults/catalogue.ts';
 import { faultRecord } from '#api/faults/faults.ts';
 import { member } from '#api/member-id.ts';
-import { faultCatalogue } from '#engine/fault-injection/catalogue.ts';
 import type { ActiveFault } from '#engine/fault-injection/effective-faults.ts';
 import { fileEdit } from './file-edits.ts';
 

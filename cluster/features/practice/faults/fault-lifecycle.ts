@@ -1,11 +1,11 @@
 /** Takes a planned fault through injection, propagation to the members, expiry and undo. */
 import type { ApiError } from '#api/errors.ts';
+import type { ApplicationFaults } from '#api/faults/definition/member-faults.ts';
 import type { FaultRecord } from '#api/faults/faults.ts';
 import { ok, type Result } from '#base/result.ts';
 import type { BackgroundTasks } from '#control/supervisor/background-tasks.ts';
 import type { NewEvent } from '#control/supervisor/event-history.ts';
 import { effectiveFaults } from '#engine/fault-injection/effective-faults.ts';
-import type { ApplicationFaults } from '#engine/fault-injection/member-faults.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { faultsMessages } from '#i18n/messages/faults.en.ts';
 import { applyFault } from './apply-fault.ts';

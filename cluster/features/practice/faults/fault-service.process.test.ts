@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { type Fault, type FaultRecord, faultRequest, safeguards } from '#api/faults/faults.ts';
+import { noMemberFaults } from '#api/faults/definition/member-faults.ts';
+import { type Fault, type FaultRecord, faultRequest } from '#api/faults/faults.ts';
+import { safeguards } from '#api/faults/safeguards.ts';
 import type { Supervisor } from '#app/supervisor.ts';
 import { fail } from '#base/result.ts';
 import { inEnglish } from '#base/testing/in-english.ts';
@@ -20,7 +22,6 @@ import {
   spawnWith,
   TestEnsembles,
 } from '#control/supervisor/testing/test-ensemble.ts';
-import { noMemberFaults } from '#engine/fault-injection/member-faults.ts';
 
 const ensembles = new TestEnsembles({ memberModule: fakeMemberModule });
 afterEach(() => ensembles.cleanUp());

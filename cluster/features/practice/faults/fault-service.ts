@@ -6,6 +6,8 @@
 import type { CommandOutput } from '#api/commands.ts';
 import { byImplementation } from '#api/engine/engines.ts';
 import type { ApiError } from '#api/errors.ts';
+import { affectedLinks } from '#api/faults/catalogue.ts';
+import type { ApplicationFaults } from '#api/faults/definition/member-faults.ts';
 import type { DirectedLink, FaultPlan, FaultSchedule, ScheduleView } from '#api/faults/fault-plans.ts';
 import { faultRefusal } from '#api/faults/fault-support.ts';
 import type { ComponentRepair, FaultRecord, FaultRequest, HealReport } from '#api/faults/faults.ts';
@@ -14,8 +16,6 @@ import { BackgroundTasks } from '#control/supervisor/background-tasks.ts';
 import { nextChangeOrPoll } from '#control/supervisor/environment.ts';
 import type { NewEvent } from '#control/supervisor/event-history.ts';
 import { invalidInput } from '#control/supervisor/failures.ts';
-import { affectedLinks } from '#engine/fault-injection/affected-links.ts';
-import type { ApplicationFaults } from '#engine/fault-injection/member-faults.ts';
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';
 import { type DisplayText, joinText } from '#i18n/message.ts';
 import { clientRecoveryErrors } from '#i18n/messages/client-recovery.en.ts';

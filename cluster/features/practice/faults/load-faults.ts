@@ -1,7 +1,7 @@
 /** Starts, stops and cleans up after the clients of load faults (F25). */
 
 import type { ApiError } from '#api/errors.ts';
-import type { LoadFault } from '#api/faults/faults.ts';
+import type { LoadFault } from '#api/faults/kinds/load.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { StopAsync } from '#base/scope.ts';
 import { createZkClient } from '#client/client.ts';

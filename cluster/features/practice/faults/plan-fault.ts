@@ -2,12 +2,13 @@
 
 import { randomInt } from 'node:crypto';
 import type { ApiError } from '#api/errors.ts';
+import { faultCatalogue, isFaultSupported } from '#api/faults/catalogue.ts';
+import type { FaultTarget } from '#api/faults/definition/settings.ts';
 import { faultRefusal } from '#api/faults/fault-support.ts';
-import type { FaultRecord, FaultRequest, FaultTarget } from '#api/faults/faults.ts';
+import type { FaultRecord, FaultRequest } from '#api/faults/faults.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { createSeededRandom, type SeededRandom } from '#base/seeded-random.ts';
 import { invalidInput } from '#control/supervisor/failures.ts';
-import { faultCatalogue, isFaultSupported } from '#engine/fault-injection/catalogue.ts';
 import { isInEffect } from '#engine/fault-injection/effective-faults.ts';
 import { resolveTarget, type TargetCandidates } from '#engine/fault-injection/targets.ts';
 import type { DisplayText } from '#i18n/message.ts';
@@ -37,7 +38,7 @@ export function planFault(
         faultsMessages.unsupportedPlatform({
           platform: process.platform,
           kind: fault.kind,
-          description: metadata.what,
+          description: metadata.texts.what,
         }),
       ),
     );
@@ -68,7 +69,7 @@ export function planFault(
       endsAtMs: expiryOf(request, nowMs),
       healedAtMs: null,
       done: [],
-      undo: [String(metadata.undo)],
+      undo: [String(metadata.texts.undo)],
     },
     peers: peers.value === null ? null : [...peers.value],
     mended: [],

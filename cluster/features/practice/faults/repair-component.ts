@@ -4,9 +4,9 @@
  */
 
 import type { ApiError } from '#api/errors.ts';
+import type { MemberFaults } from '#api/faults/definition/member-faults.ts';
 import type { ComponentRepair } from '#api/faults/faults.ts';
 import { fail, ok, type Result } from '#base/result.ts';
-import type { MemberFaults } from '#engine/fault-injection/member-faults.ts';
 import { type DisplayText, termText } from '#i18n/message.ts';
 import { faultsMessages } from '#i18n/messages/faults.en.ts';
 import { supervisorErrors } from '#i18n/messages/supervisor.en.ts';
@@ -47,7 +47,7 @@ export async function repairComponent(
 ): Promise<Result<{ readonly mended: DisplayText[] }, ApiError>> {
   const { memberProcesses } = context;
   const matching = handles
-    .filter(({ entry }) => metadataOf(entry).site === component)
+    .filter(({ entry }) => metadataOf(entry).component === component)
     .filter((handle) => client === undefined || context.loads.hasClient(handle, client));
   // A stray process can have the ID of a removed member.
   const all = new Set([

@@ -16,7 +16,7 @@ type Dependencies = Pick<FaultContext, 'memberProcesses' | 'ensembleStore' | 're
 export function isFaultResolved(context: Dependencies, entry: FaultEntry): boolean {
   // The undo step of an edited configuration file or mode shows whether the error is still present.
   const hasNoEffect =
-    metadataOf(entry).lasts === 'deed' ||
+    metadataOf(entry).lifetime === 'one-time' ||
     entry.owed.some(({ kind }) => kind === 'configurationFile' || kind === 'permissions') ||
     entry.owed.some(({ kind }) => kind === 'correct') ||
     !isInEffect(activeFaultOf(entry), context.memberProcesses.ids);

@@ -1,5 +1,5 @@
 /** Starts the abusive client load of fault F25 in a child process. */
-import type { LoadFault } from '#api/faults/faults.ts';
+import type { LoadFault } from '#api/faults/kinds/load.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { StopAsync } from '#base/scope.ts';
 import { type ClientsHost, launchClients } from '#features/shared/workload/clients-process.ts';

@@ -19,8 +19,8 @@ export function trackProcessExits(memberProcesses: MemberProcesses, handles: rea
 
 /** Members that crashed during an ongoing fault; healing starts them. Link faults cannot cause a crash. */
 function crashedMembers(memberProcesses: MemberProcesses, entry: FaultEntry): readonly number[] {
-  const { lasts, layer } = metadataOf(entry);
-  if (lasts === 'deed' || layer === 'links') return [];
+  const { lifetime, layer } = metadataOf(entry);
+  if (lifetime === 'one-time' || layer === 'links') return [];
   const { members, injectedAtMs } = entry.record;
   return members.filter((id) => {
     const member = memberProcesses.get(id);
@@ -32,7 +32,7 @@ function crashedMembers(memberProcesses: MemberProcesses, entry: FaultEntry): re
 
 /** Members whose process-scoped fault ended with a restart. */
 function restartedMembers(memberProcesses: MemberProcesses, entry: FaultEntry): readonly number[] {
-  if (metadataOf(entry).lasts !== 'process') return [];
+  if (metadataOf(entry).lifetime !== 'per-process') return [];
   return entry.struck
     .filter(
       ({ member, launch }) =>

@@ -134,7 +134,7 @@ export class NextStepService {
     const stalledMs = performance.now() - (this.#progress.get(id)?.atMs ?? 0);
     const facts = { id, view, findings, stalledMs, state: this.#stateOf(view, ensemble) };
     const hasFaultyProcess = (entry: FaultEntry) =>
-      (metadataOf(entry).lasts === 'process' && affectedMembers(entry).includes(id)) ||
+      (metadataOf(entry).lifetime === 'per-process' && affectedMembers(entry).includes(id)) ||
       changesOf([entry], id).some(
         (step) => member !== null && isMisconfigured(ensembleStore.path, { member, step }),
       );
@@ -236,7 +236,7 @@ const isInEnvironment = (ensemble: EnsembleView) => (entry: FaultEntry) =>
 
 /** Null if the fault is not in a component, or no longer affects it. */
 function componentOf(entry: FaultEntry, ensemble: EnsembleView): Component | null {
-  const { site: component } = metadataOf(entry);
+  const { component } = metadataOf(entry);
   if (component === null || component === 'configuration') return null;
   // The znodes of a stopped load can be deleted only with a quorum.
   const pending = entry.owed.filter(

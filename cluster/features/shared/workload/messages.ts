@@ -6,7 +6,7 @@
  */
 import { z } from 'zod';
 import { displayText } from '#api/display-text.ts';
-import { loadFault } from '#api/faults/faults.ts';
+import { loadFault } from '#api/faults/kinds/load.ts';
 import {
   permittedRollback,
   workloadRequest,

@@ -1,8 +1,8 @@
 /** Cuts or delays a share of one server's client connections (fault F13). Four-letter words are not affected. */
 
+import { type ClientFaults, healthyLink, noMemberFaults } from '#api/faults/definition/member-faults.ts';
 import { affectsNewConnection } from '#engine/fault-injection/client-faults.ts';
 import type { LinkDependencies } from '#engine/fault-injection/faulty-link.ts';
-import { type ClientFaults, healthyLink, noMemberFaults } from '#engine/fault-injection/member-faults.ts';
 import { FaultySessions } from '#engine/fault-injection/session-faults.ts';
 import { TcpPath } from '#engine/fault-injection/tcp-path.ts';
 import type { ConnectionObserver } from '#engine/observation/connection-observer.ts';

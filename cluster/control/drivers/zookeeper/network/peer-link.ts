@@ -2,13 +2,14 @@
  * The network from one server to another, shared by their quorum and election connections. Two followers exchange
  * nothing between elections, so the link is measured with probes that take the same path as the servers' data.
  */
+
+import { healthyLink, type LinkFault } from '#api/faults/definition/member-faults.ts';
 import type { Stop } from '#base/scope.ts';
 import {
   combineEffects,
   type LinkDependencies,
   type LinkEffects,
 } from '#engine/fault-injection/faulty-link.ts';
-import { healthyLink, type LinkFault } from '#engine/fault-injection/member-faults.ts';
 import { TcpPath, TcpStream } from '#engine/fault-injection/tcp-path.ts';
 
 export const probePeriodMs = 250;

@@ -1,8 +1,8 @@
 /** The messages between the supervisor and the proxy process. Each command calls a method of `ServerNetwork`. */
 
 import type { MemberReport } from '#api/ensemble/ensemble.ts';
+import type { MemberFaults } from '#api/faults/definition/member-faults.ts';
 import type { MemberRecord } from '#control/supervisor/ensemble-file.ts';
-import type { MemberFaults } from '#engine/fault-injection/member-faults.ts';
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';
 
 export interface ProxyConfiguration {

@@ -5,13 +5,13 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { cutLinks, noMemberFaults } from '#api/faults/definition/member-faults.ts';
 import { repositoryRoot } from '#build/make.js';
 import { childProcessSpawn } from '#control/supervisor/child-process-spawn.ts';
 import { proxyFiles } from '#control/supervisor/data-folder.ts';
 import { runningProcess } from '#control/supervisor/process-record.ts';
 import { freePorts } from '#control/supervisor/testing/free-ports.ts';
 import { eventually } from '#control/supervisor/testing/test-ensemble.ts';
-import { cutLinks, noMemberFaults } from '#engine/fault-injection/member-faults.ts';
 import { ProxyProcess } from './proxy-process.ts';
 
 const names = ['1>2 quorum', '1>2 election', '2>1 election', '2 quorum', '2 election', '2 client', 'proxy'];

@@ -6,6 +6,7 @@
 import { dirname, join } from 'node:path';
 import type { MemberReport } from '#api/ensemble/ensemble.ts';
 import type { ApiError, Outcome } from '#api/errors.ts';
+import type { MemberFaults } from '#api/faults/definition/member-faults.ts';
 import { fail, ok } from '#base/result.ts';
 import { proxyFiles } from '#control/supervisor/data-folder.ts';
 import { deferred } from '#control/supervisor/deferred.ts';
@@ -13,7 +14,6 @@ import { MemberRequests } from '#control/supervisor/member-requests.ts';
 import { deleteProcessRecord, recordProcess } from '#control/supervisor/process-record.ts';
 import type { SpawnedProcess } from '#control/supervisor/spawn-port.ts';
 import type { SupervisorOptions } from '#control/supervisor/supervisor-options.ts';
-import type { MemberFaults } from '#engine/fault-injection/member-faults.ts';
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';
 import { errorText } from '#i18n/error.ts';
 import { zookeeperErrors } from '#i18n/messages/zookeeper.en.ts';

@@ -1,11 +1,11 @@
 /** The proxies in front of the servers. They listen only while their server runs, so a dead one refuses connections. */
 
 import type { MemberReport } from '#api/ensemble/ensemble.ts';
+import type { MemberFaults } from '#api/faults/definition/member-faults.ts';
 import { assert } from '#base/assert.ts';
 import type { Stop } from '#base/scope.ts';
 import type { MemberRecord } from '#control/supervisor/ensemble-file.ts';
 import type { LinkDependencies } from '#engine/fault-injection/faulty-link.ts';
-import type { MemberFaults } from '#engine/fault-injection/member-faults.ts';
 import { TrafficObserver } from '#engine/observation/traffic-observer.ts';
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';
 import { createClock } from '#engine/runtime/clock.ts';

@@ -1,7 +1,7 @@
 /** Injects a configuration error into a ZooKeeper server's files (fault F21). */
 
 import { readFileSync } from 'node:fs';
-import { listedServersMax } from '#api/faults/fault-support.ts';
+import { listedServersMax } from '#api/faults/kinds/misconfigure.ts';
 import { fail, ok } from '#base/result.ts';
 import { parseJvmFlags } from '#control/drivers/zookeeper/configuration.ts';
 import { hostsOption } from '#control/drivers/zookeeper/hosts-file.ts';

@@ -1,7 +1,7 @@
 /** Generates abusive client traffic (fault F25) until it is stopped or its feature flag is turned off. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { LoadFault } from '#api/faults/faults.ts';
+import type { LoadFault } from '#api/faults/kinds/load.ts';
 import type { Stop } from '#base/scope.ts';
 import { createZkClient, type ZkClient } from '#client/client.ts';
 import { znodesOfLoad } from '#engine/fault-injection/load-znodes.ts';

@@ -1,6 +1,6 @@
 /** Traffic patterns for the abusive client load (fault F25). */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { LoadFault } from '#api/faults/faults.ts';
+import type { LoadFault } from '#api/faults/kinds/load.ts';
 import type { ZkClient } from '#client/client.ts';
 
 /** `number` is a running count of operations. */

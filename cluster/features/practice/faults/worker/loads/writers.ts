@@ -1,7 +1,7 @@
 /** Clients that write one request at a time, like a batch job (fault F25). Both stop when `signal` is aborted. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { LoadFault } from '#api/faults/faults.ts';
+import type { LoadFault } from '#api/faults/kinds/load.ts';
 import type { ZkClient } from '#client/client.ts';
 import { znodesOfLoad } from '#engine/fault-injection/load-znodes.ts';
 

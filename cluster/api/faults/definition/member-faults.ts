@@ -2,8 +2,7 @@
  * All faults in effect on one member, as a serializable value. The supervisor includes it in the startup
  * configuration and sends it on every change; `FaultyPorts` applies it. The simulator uses the same type.
  */
-import type { CrashPoint } from '#api/faults/faults.ts';
-import { type DiskFaults, noDiskFaults } from './disk-faults.ts';
+import type { CrashPoint } from './settings.ts';
 
 export interface MemberFaults {
   /** Entries with the same peer and direction are combined. */
@@ -71,6 +70,24 @@ export interface ApplicationFaults {
     readonly except?: readonly string[] | undefined;
   } | null;
 }
+
+export interface DiskFaults {
+  /** Free space at the time this value is changed. Removing files frees space. Null means unlimited. */
+  readonly freeBytes: number | null;
+  /** `failing`: every write fails with an I/O error; appends and records fail after half of their bytes. */
+  readonly writes: 'working' | 'failing';
+  /** Added to each append and record write. Synchronous I/O (startup, segment rollover) is not delayed. */
+  readonly syncDelayMs: number;
+  /** `lying`: appends are acknowledged while they are only in memory; see volatile-cache-disk.ts. */
+  readonly sync: 'honest' | 'lying';
+}
+
+export const noDiskFaults: DiskFaults = {
+  freeBytes: null,
+  writes: 'working',
+  syncDelayMs: 0,
+  sync: 'honest',
+};
 
 /** At real time `t`, the wall clock reads `t + offsetMs + (t - sinceMs) × (rate - 1)`. */
 export interface ClockFault {
