@@ -355,7 +355,6 @@ export const layers = [
       'cluster/drills/answers',
       'cluster/drills/course',
       'cluster/drills/report/story-lanes.ts',
-      'cluster/engine/fault-injection/catalogue.ts',
       'cluster/features/production/outage/diagnosis/report',
       'cluster/features/practice/lab',
       'renderer/theme',

@@ -1,12 +1,11 @@
-/** Replaces the sentences that name options of the CLI with those that name the console's controls. */
+/** For each message that names an option of the CLI, the one that names the console's control, by its key. */
 
-import type { DisplayText, Parameter } from '#i18n/message.ts';
+import { type DisplayText, type Parameter, substituteMessages } from '#i18n/message.ts';
 import { dataRepairMessages } from '#i18n/messages/data-repair.en.ts';
 import { incidentConsoleMessages as messages } from '#i18n/messages/incident.en.ts';
 import { membershipPlanMessages } from '#i18n/messages/membership-plan.en.ts';
 import { restartMessages } from '#i18n/messages/restart.en.ts';
 import { verdictMessages } from '#i18n/messages/verdict.en.ts';
-import { rewriteText } from '#i18n/rewrite.ts';
 
 export const consoleWording = new Map<
   string,
@@ -54,10 +53,8 @@ export const consoleWording = new Map<
 ]);
 
 export function forConsole(text: DisplayText): DisplayText {
-  return rewriteText(text, (part) => {
-    if (typeof part === 'string') return undefined;
-    const replacement = consoleWording.get(part.key);
-    const { servers, days } = part.params;
+  return substituteMessages(text, ({ key, params: { servers, days } }) => {
+    const replacement = consoleWording.get(key);
     return typeof replacement === 'function' ? replacement({ servers, days }) : replacement;
   });
 }

@@ -55,5 +55,7 @@ function cleanText(text: DisplayText, remover: SecretRemover): DisplayText {
     return [name, isSecret ? removed : own] as const;
   });
   const isUnchanged = params.every(([name, param]) => param === text.params[name]);
-  return isUnchanged ? text : new LocalizedMessage(text.key, Object.fromEntries(params), cleaned);
+  if (isUnchanged) return text;
+  const template = text.template && remover.fromText(text.template);
+  return new LocalizedMessage(text.key, Object.fromEntries(params), cleaned, template);
 }

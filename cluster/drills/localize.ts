@@ -1,15 +1,20 @@
 /** Combines catalogue messages with the `{ en, zh }` texts of drill files and reports. */
 import { type LocalText, localText, textIn } from '#api/drills/drills.ts';
 import type { EngineName } from '#api/engine/engines.ts';
-import { localTextOn } from '#api/engine/member-noun.ts';
+import { localizeOn, localTextOn } from '#api/engine/member-noun.ts';
 import type { ApiError } from '#api/errors.ts';
-import { inChinese } from '#i18n/chinese.ts';
+import { chineseCatalogue, inChinese } from '#i18n/chinese.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { concatText, LocalizedMessage } from '#i18n/message.ts';
 
 export function localize(text: LocalText | DisplayText, language: 'en' | 'zh'): string {
   if (!(text instanceof LocalizedMessage)) return textIn(text, language);
   return language === 'zh' ? inChinese(text) : text.english;
+}
+
+/** Renders messages in a language, with the engine's noun for a member. */
+export function localizeIn(language: 'en' | 'zh', engine: EngineName): (text: DisplayText) => string {
+  return localizeOn(engine, language === 'zh' ? chineseCatalogue : undefined);
 }
 
 /** Builds a message once per language, because an `{ en, zh }` text cannot be a message parameter. */

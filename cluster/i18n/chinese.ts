@@ -1,7 +1,7 @@
 /** The Chinese catalogue of all server messages. The console loads it on demand. */
 
 import { keySuffixes } from './define-errors.ts';
-import { type DisplayText, type MessageCatalogue, translateText } from './message.ts';
+import { type DisplayText, type MessageCatalogue, renderText } from './message.ts';
 import { access } from './messages/access.zh.ts';
 import { account } from './messages/account.zh.ts';
 import { accountCauses } from './messages/account-causes.zh.ts';
@@ -188,14 +188,14 @@ function templatesOf(key: string, entry: Template | ErrorTexts): (readonly [stri
   });
 }
 
-const catalogue: MessageCatalogue = new Map(
+export const chineseCatalogue: MessageCatalogue = new Map(
   Object.entries(areas).flatMap(([area, entries]) =>
     Object.entries(entries).flatMap(([name, entry]) => templatesOf(`${area}.${name}`, entry)),
   ),
 );
 
 export function inChinese(text: DisplayText): string {
-  return translateText(text, catalogue);
+  return renderText(text, { catalogue: chineseCatalogue });
 }
 
 /** Both languages, in the form that drill files and reports store. */

@@ -9,7 +9,8 @@ import {
   defineMessages,
   joinText,
   LocalizedMessage,
-  translateText,
+  renderText,
+  substituteMessages,
   uniqueTexts,
 } from './message.ts';
 
@@ -37,15 +38,36 @@ describe('a localized message', () => {
   it('translates nested and combined messages', () => {
     const sentence = asSentence(joinText([failed, concatText`[${messages.diskFull}]`], '; '));
     expect(String(sentence)).toBe('Member 2 failed: disk full; [disk full].');
-    expect(translateText(sentence, chinese)).toBe('成员 2 故障：磁盘已满；[磁盘已满]。');
+    expect(renderText(sentence, { catalogue: chinese })).toBe('成员 2 故障：磁盘已满；[磁盘已满]。');
   });
 
   it.each(['disk full', '{id}'])('keeps the user text "%s" unchanged', (reason) => {
-    expect(translateText(messages.failed({ id: 2, reason }), chinese)).toBe(`成员 2 故障：${reason}`);
+    expect(renderText(messages.failed({ id: 2, reason }), { catalogue: chinese })).toBe(
+      `成员 2 故障：${reason}`,
+    );
   });
 
   it.each(['test.removed', 'test.failed'])('falls back to English if %s no longer fits', (key) => {
-    expect(translateText(new LocalizedMessage(key, {}, 'stored text'), chinese)).toBe('stored text');
+    expect(renderText(new LocalizedMessage(key, {}, 'stored text'), { catalogue: chinese })).toBe(
+      'stored text',
+    );
+  });
+
+  it('lets a reader adapt its own words, and never its parameters', () => {
+    const adapt = (template: string) => template.replace('member', 'server').replace('成员', '服务器');
+    const text = asSentence(messages.failed({ id: 'member', reason: failed }));
+    expect(renderText(text, { adapt })).toBe('Server member failed: server 2 failed: disk full.');
+    expect(renderText(messages.failed({ id: 2, reason: '成员' }), { adapt, catalogue: chinese })).toBe(
+      '服务器 2 故障：成员',
+    );
+  });
+
+  it('exchanges a nested message, and not a parameter with the same words', () => {
+    const text = messages.failed({ id: 'disk full', reason: messages.diskFull });
+    const other = messages.znodes({ count: 1 });
+    expect(
+      substituteMessages(text, ({ key }) => (key === 'test.diskFull' ? other : undefined)),
+    ).toStrictEqual(messages.failed({ id: 'disk full', reason: other }));
   });
 
   it('is compared by text in lists and recordings', () => {
@@ -58,7 +80,7 @@ describe('a localized message', () => {
   it('is recovered from exceptions and system errors', () => {
     expect(errorText(new LocalizedError(failed))).toBe(failed);
     const system = Object.assign(new Error('ENOSPC'), { code: 'ENOSPC', syscall: 'write' });
-    expect(translateText(errorText(system), chinese)).toBe('空间不足（ENOSPC）');
+    expect(renderText(errorText(system), { catalogue: chinese })).toBe('空间不足（ENOSPC）');
   });
 });
 
@@ -70,6 +92,17 @@ describe('message keys in transit', () => {
       what: 'disk full',
       i18n: [{ path: ['what'], key: 'test.diskFull', params: {} }],
     });
+  });
+
+  it('repeat a template only if it has changed', () => {
+    const counts = { texts: [2, 3, 1].map((count) => messages.znodes({ count })) };
+    const sent = throughJson(attachMessageKeys(counts));
+    expect(sent.i18n.map(({ template }: { template?: string }) => template)).toEqual([
+      '{count} znodes',
+      undefined,
+      '{count} znode',
+    ]);
+    expect(restoreMessages(sent)).toStrictEqual(counts);
   });
 
   it('survive JSON and structured cloning', () => {

@@ -1,6 +1,6 @@
 /** Server messages: English text together with the key and parameters that translate it. */
 import { englishTerms } from './messages/terms.en.ts';
-import { appendSpaced, capitalize, expand, type ParametersOf, type Template } from './template.ts';
+import { appendSpaced, capitalize, expand, formOf, type ParametersOf, type Template } from './template.ts';
 
 export type Parameter = DisplayText | number | bigint | null | undefined;
 
@@ -9,11 +9,19 @@ export class LocalizedMessage {
   readonly key: string;
   readonly params: Readonly<Record<string, DisplayText>>;
   readonly english: string;
+  /** The English template, with which a reader can word the message differently. A sequence and a constant have none. */
+  readonly template: string | null;
 
-  constructor(key: string, params: Readonly<Record<string, DisplayText>>, english: string) {
+  constructor(
+    key: string,
+    params: Readonly<Record<string, DisplayText>>,
+    english: string,
+    template: string | null = null,
+  ) {
     this.key = key;
     this.params = params;
     this.english = english;
+    this.template = template;
   }
 
   toString(): string {
@@ -54,8 +62,9 @@ export function createMessage(
   const params = toParams(
     Object.fromEntries(Object.entries(values).filter(([name]) => source.includes(`{${name}}`))),
   );
-  const english = expand(template, params['count'], (name) => params[name]).join('');
-  return new LocalizedMessage(key, params, english);
+  const form = formOf(template, params['count']);
+  const english = expand(form, (name) => params[name]).join('');
+  return new LocalizedMessage(key, params, english, Object.keys(params).length === 0 ? null : form);
 }
 
 /** Each template becomes a message with the key `area.name`, or a function if it has parameters. */
@@ -118,15 +127,63 @@ export function uniqueTexts(texts: Iterable<DisplayText>): DisplayText[] {
 /** Templates by message key. */
 export type MessageCatalogue = ReadonlyMap<string, Template>;
 
+/** How a reader words messages. */
+export interface Wording {
+  /** The templates of the reader's language. English has none, because each message carries its own. */
+  readonly catalogue?: MessageCatalogue | undefined;
+  /** Adapts Muster's own words. It gets each template before its parameters are inserted, and never a plain string. */
+  readonly adapt?: (template: string) => string;
+}
+
 /** Falls back to English if the key or a parameter is unknown, as in data stored by another version. */
-export function translateText(text: DisplayText, catalogue: MessageCatalogue): string {
+export function renderText(text: DisplayText, wording: Wording): string {
   if (typeof text === 'string') return text;
-  const { key, params, english } = text;
+  const { catalogue, adapt = String } = wording;
+  if (catalogue === undefined)
+    return inEnglish(
+      text,
+      mapParams(text, (param) => renderText(param, wording)),
+      adapt,
+    );
+  const { key, params } = text;
   const render = (parts: readonly DisplayText[]) =>
-    parts.map((part) => translateText(part, catalogue)).reduce(appendSpaced, '');
+    parts.map((part) => renderText(part, wording)).reduce(appendSpaced, '');
   if (key === sequenceKey) return render(Object.values(params));
   const template = catalogue.get(key);
-  if (template === undefined) return english;
-  const parts = expand(template, params['count'], (name) => params[name]);
-  return parts.every(isDisplayText) ? render(parts) : english;
+  if (template === undefined) return renderText(text, { adapt });
+  const parts = expand(adapt(formOf(template, params['count'])), (name) => params[name]);
+  return parts.every(isDisplayText) ? render(parts) : renderText(text, { adapt });
+}
+
+/** The English of a message whose parameters have these texts. */
+function inEnglish(
+  message: LocalizedMessage,
+  texts: LocalizedMessage['params'],
+  adapt: (template: string) => string,
+): string {
+  const { key, params, english, template } = message;
+  if (key === sequenceKey) {
+    const isTitle = english !== Object.values(params).join('');
+    const joined = Object.values(texts).join('');
+    return isTitle ? capitalize(joined) : joined;
+  }
+  if (template === null) return Object.keys(params).length === 0 ? adapt(english) : english;
+  const parts = expand(adapt(template), (name) => texts[name]);
+  return parts.includes(undefined) ? english : parts.join('');
+}
+
+const mapParams = <Value>({ params }: LocalizedMessage, map: (param: DisplayText) => Value) =>
+  Object.fromEntries(Object.entries(params).map(([name, param]) => [name, map(param)]));
+
+/** Exchanges the messages for which `substitute` returns another, also where they are parameters. */
+export function substituteMessages(
+  text: DisplayText,
+  substitute: (message: LocalizedMessage) => DisplayText | undefined,
+): DisplayText {
+  if (typeof text === 'string') return text;
+  const other = substitute(text);
+  if (other !== undefined) return other;
+  const params = mapParams(text, (param) => substituteMessages(param, substitute));
+  if (Object.keys(params).every((name) => params[name] === text.params[name])) return text;
+  return new LocalizedMessage(text.key, params, inEnglish(text, params, String), text.template);
 }

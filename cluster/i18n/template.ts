@@ -14,10 +14,14 @@ export type ParametersOf<Entry> = Entry extends { readonly other: infer Text }
   ? ParametersIn<Text> | 'count'
   : ParametersIn<Entry>;
 
+/** The plural form for `count`. */
+export function formOf(template: Template, count: unknown): string {
+  return typeof template === 'string' ? template : template[Number(count) === 1 ? 'one' : 'other'];
+}
+
 /** The template's literal text, alternating with the values of its parameters. */
-export function expand<Value>(template: Template, count: unknown, lookUp: (name: string) => Value) {
-  const text = typeof template === 'string' ? template : template[Number(count) === 1 ? 'one' : 'other'];
-  return text.split(/\{(\w+)\}/).map((part, index) => (index % 2 === 0 ? part : lookUp(part)));
+export function expand<Value>(template: string, lookUp: (name: string) => Value) {
+  return template.split(/\{(\w+)\}/).map((part, index) => (index % 2 === 0 ? part : lookUp(part)));
 }
 
 /** Concatenates with a space between Chinese and Latin text, and none between Chinese characters. */

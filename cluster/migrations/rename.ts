@@ -6,6 +6,7 @@
  */
 import { LocalizedMessage } from '#i18n/message.ts';
 import { isMapping, type Mapping } from './mapping.ts';
+import { templateOf } from './message-templates.ts';
 
 /** New names by old name. */
 export type Names = Readonly<Record<string, string>>;
@@ -61,12 +62,13 @@ export function renamer(renames: Renames): (document: unknown) => unknown {
     };
   }
 
-  function visitMessage({ key, params, english }: LocalizedMessage): LocalizedMessage {
+  function visitMessage(message: LocalizedMessage): LocalizedMessage {
+    const { key, params, english } = message;
     const entries = Object.entries(params).map(([name, it]) => [
       name,
       typeof it === 'string' ? it : visitMessage(it),
     ]);
-    return new LocalizedMessage(messageKey(key), Object.fromEntries(entries), english);
+    return new LocalizedMessage(messageKey(key), Object.fromEntries(entries), english, templateOf(message));
   }
 
   function visit(value: unknown, scope: Scope): unknown {

@@ -1,6 +1,6 @@
 /** Loads each language's messages on first use. */
 
-import type { DisplayText } from '#i18n/message.ts';
+import type { DisplayText, MessageCatalogue } from '#i18n/message.ts';
 import type { Language } from './language.ts';
 import type { Catalogue } from './translate.ts';
 
@@ -9,17 +9,18 @@ export type Localize = (text: DisplayText) => string;
 
 interface LanguageBundle {
   readonly catalogue: Catalogue;
-  readonly localize: Localize;
+  /** The translations of the server's messages. */
+  readonly serverCatalogue?: MessageCatalogue;
 }
 
 const loaders: Readonly<Record<Language, () => Promise<LanguageBundle>>> = {
-  en: async () => ({ catalogue: (await import('./catalogue.en.ts')).en, localize: String }),
+  en: async () => ({ catalogue: (await import('./catalogue.en.ts')).en }),
   zh: async () => {
-    const [{ zh }, { inChinese }] = await Promise.all([
+    const [{ zh }, { chineseCatalogue }] = await Promise.all([
       import('./catalogue.zh.ts'),
       import('#i18n/chinese.ts'),
     ]);
-    return { catalogue: zh, localize: inChinese };
+    return { catalogue: zh, serverCatalogue: chineseCatalogue };
   },
 };
 const loaded = new Map<Language, LanguageBundle>();

@@ -2,6 +2,7 @@
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useState } from 'react';
 import { defaultEngine, type EngineName } from '#api/engine/engines.ts';
 import { localizeOn } from '#api/engine/member-noun.ts';
+import type { MessageCatalogue } from '#i18n/message.ts';
 import { type Localize, loadCatalogue, loadedBundle } from './catalogues.ts';
 import { type Language, languageTags } from './language.ts';
 import { createTranslate, type Translate } from './translate.ts';
@@ -12,7 +13,7 @@ interface LanguageContextValue {
   readonly tag: string;
   readonly engine: EngineName;
   readonly t: Translate;
-  readonly localize: Localize;
+  readonly serverCatalogue: MessageCatalogue | undefined;
 }
 
 const LanguageContext = createContext<LanguageContextValue | null>(null);
@@ -47,7 +48,7 @@ export function LanguageProvider(props: {
             tag: languageTags[language],
             engine,
             t: createTranslate(language, bundle.catalogue, engine),
-            localize: bundle.localize,
+            serverCatalogue: bundle.serverCatalogue,
           },
     [language, bundle, engine],
   );
@@ -75,9 +76,9 @@ export function useEngineTranslate(engine: EngineName | undefined): Translate {
 
 /** Translates server messages into the current language, in the terms of this engine or else the live ensemble's. */
 export function useLocalize(engine?: EngineName): Localize {
-  const { localize, engine: liveEngine } = useLanguageContext();
+  const { serverCatalogue, engine: liveEngine } = useLanguageContext();
   const used = engine ?? liveEngine;
-  return useMemo(() => localizeOn(used, localize), [used, localize]);
+  return useMemo(() => localizeOn(used, serverCatalogue), [used, serverCatalogue]);
 }
 
 /** The engine whose terms the messages use. */

@@ -6,7 +6,7 @@
 import { defaultEngine, type EngineName } from '#api/engine/engines.ts';
 import { withMemberNoun } from '#api/engine/member-noun.ts';
 import { escapeControls } from '#base/command-text.ts';
-import { appendSpaced, expand, type ParametersOf, type Template } from '#i18n/template.ts';
+import { appendSpaced, expand, formOf, type ParametersOf, type Template } from '#i18n/template.ts';
 import type { en } from './catalogue.en.ts';
 import { type Language, languageTags } from './language.ts';
 
@@ -48,9 +48,7 @@ export function createTranslate(
       const isZxid = typeof template === 'string' && template.includes(`zxid {${name}}`);
       return isZxid ? `0x${value.toString(16)}` : number.format(value);
     };
-    const parts = expand(template, values['count'], formatParameter).map((part, index) =>
-      index % 2 === 0 ? withMemberNoun(part, engine) : part,
-    );
+    const parts = expand(withMemberNoun(formOf(template, values['count']), engine), formatParameter);
     return language === 'zh' ? parts.reduce(appendSpaced) : parts.join('');
   };
 }

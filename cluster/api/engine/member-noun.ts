@@ -1,14 +1,14 @@
 /**
- * The ZooKeeper manual calls a member a server. Each message is written once, with "member", and gets the engine's
- * noun when it is shown.
+ * The ZooKeeper manual calls a member a server. Each template is written once, with "member", and gets the engine's
+ * noun before its parameters are inserted.
  */
-import type { DisplayText } from '#i18n/message.ts';
+import { type DisplayText, type MessageCatalogue, renderText } from '#i18n/message.ts';
 import type { LocalText } from '../drills/drills.ts';
 import type { EngineName } from './engines.ts';
 import { chineseNouns } from './member-noun.zh.ts';
 
-/** Matches code in backticks, or the noun outside a path, an option or a name. */
-const codeOrNoun = /`[^`]*`|(?<![\w/.$-])[Mm]ember(?=s?(?![\w/=-]|\.\w))/g;
+/** Matches code in backticks, or the noun outside a parameter, a path, an option or a name. */
+const codeOrNoun = /`[^`]*`|(?<![\w/.${-])[Mm]ember(?=s?(?![\w/=-]|\.\w))/g;
 const serverNouns: Readonly<Record<string, string>> = { member: 'server', Member: 'Server' };
 
 /** For Muster's own words. Text that a user or a server has written must not pass through it. */
@@ -25,25 +25,9 @@ export function localTextOn(engine: EngineName, text: LocalText): LocalText {
   return { en: withMemberNoun(text.en, engine), zh: withMemberNoun(text.zh, engine) };
 }
 
-const plainParts = (text: DisplayText): readonly string[] =>
-  typeof text === 'string' ? [text] : Object.values(text.params).flatMap(plainParts);
-
-/** The plain strings in a message, such as the name of a client, stay as they are. */
-export function localizeOn(
-  engine: EngineName,
-  localize: (text: DisplayText) => string,
-): (text: DisplayText) => string {
-  if (engine !== 'zookeeper') return localize;
-  const rename = (words: string, [kept, ...others]: readonly string[]): string =>
-    kept === undefined
-      ? withMemberNoun(words, engine)
-      : words
-          .split(kept)
-          .map((part) => rename(part, others))
-          .join(kept);
-  return (text) =>
-    rename(
-      localize(text),
-      plainParts(text).filter((part) => withMemberNoun(part, engine) !== part),
-    );
+/** Renders messages with the engine's noun. Their plain parameters, such as the name of a client, stay as they are. */
+export function localizeOn(engine: EngineName, catalogue?: MessageCatalogue): (text: DisplayText) => string {
+  if (engine !== 'zookeeper' && catalogue === undefined) return String;
+  const wording = { catalogue, adapt: (template: string) => withMemberNoun(template, engine) };
+  return (text) => renderText(text, wording);
 }

@@ -3,7 +3,6 @@ import { durationText } from '#base/duration-text.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { timelineMessages as messages } from '#i18n/messages/timeline.en.ts';
 import type { EngineName } from '../engine/engines.ts';
-import { localizeOn } from '../engine/member-noun.ts';
 import type { ClientLane, ClientSpan, LaneMark, Lanes, MemberSpan, TimeRange } from '../history/timeline.ts';
 import {
   boundsText,
@@ -21,6 +20,7 @@ import type { MarkKind } from './lane-style.ts';
 
 export interface Wording {
   readonly engine: EngineName;
+  /** It uses the engine's noun for a member. */
   readonly localize: (text: DisplayText) => string;
 }
 
@@ -34,8 +34,7 @@ const unknown: Look = { style: 'unknown', label: messages.notObserved };
 
 /** A part of `shown` that `lanes` does not cover is unknown. */
 export function describeTimeline(lanes: Lanes, wording: Wording, shown: TimeRange = lanes): TimelineData {
-  const { engine } = wording;
-  const localize = localizeOn(engine, wording.localize);
+  const { engine, localize } = wording;
   const margins = [
     { ...unknown, fromMs: shown.fromMs, toMs: lanes.fromMs },
     { ...unknown, fromMs: lanes.toMs, toMs: shown.toMs },

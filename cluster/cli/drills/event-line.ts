@@ -10,7 +10,7 @@ const detailsLengthMax = 80;
 /** For example, `member 3 installed a snapshot (index 4711)`. Null if another event reports the same change. */
 export function eventLine(event: EnsembleEvent, engine: EngineName): string | null {
   if (classifyEvent(event).isRedundant) return null;
-  const text = localizeOn(engine, String)(eventText(event, engine));
+  const text = localizeOn(engine)(eventText(event, engine));
   const details = eventDetails(event, engine).join(', ');
   return details === '' || details.length > detailsLengthMax ? text : `${text} (${details})`;
 }
@@ -22,7 +22,7 @@ function eventDetails({ member, facts, finding }: EnsembleEvent, engine: EngineN
   if (typeof term === 'number') details.push(`${terms.term} ${term}`);
   if (typeof index === 'number') details.push(`${terms.index} ${index}`);
   if (typeof working === 'number') details.push(`${working} of ${total} voters available`);
-  if (typeof change === 'string') details.push(withMemberNoun(`${change} member ${member}`, engine));
+  if (typeof change === 'string') details.push(`${change} ${withMemberNoun('member', engine)} ${member}`);
   const cause = reason ?? problem;
   if (cause && finding === undefined) details.push(String(cause));
   return details;

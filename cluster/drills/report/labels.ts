@@ -1,10 +1,9 @@
 /** The report catalogue and time formats bound to each language, so that templates can use plain strings. */
 
 import { defaultEngine, type EngineName } from '#api/engine/engines.ts';
-import { localizeOn } from '#api/engine/member-noun.ts';
 import { durationText } from '#base/duration-text.ts';
 import { reportMessages } from '#i18n/messages/report.en.ts';
-import { localize } from '../localize.ts';
+import { localize, localizeIn } from '../localize.ts';
 import { formatOffset } from '../time-format.ts';
 
 type Rendered<Entry> = Entry extends (params: infer Params) => unknown ? (params: Params) => string : string;
@@ -13,7 +12,7 @@ export type ReportLabels = {
 } & Readonly<Record<'duration' | 'offset', (ms: number) => string>>;
 
 export function labelsIn(language: 'en' | 'zh', engine: EngineName = defaultEngine): ReportLabels {
-  const render = localizeOn(engine, (text) => localize(text, language));
+  const render = localizeIn(language, engine);
   const entries = Object.entries(reportMessages).map(([key, entry]) => [
     key,
     typeof entry === 'function' ? (params: never) => render(entry(params)) : render(entry),

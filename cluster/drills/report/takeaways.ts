@@ -8,12 +8,11 @@ import {
 } from '#api/drills/drill-report.ts';
 import { type LocalText, textIn } from '#api/drills/drills.ts';
 import { isPlannedWork } from '#api/drills/incident-causes.ts';
-import { withMemberNoun } from '#api/engine/member-noun.ts';
 import { asSentence } from '#i18n/message.ts';
 import { capitalize } from '#i18n/template.ts';
 import { decisiveClue } from '../evidence.ts';
 import { bestTimeMs, summarizeDrillRun } from '../history/past-run.ts';
-import { localize } from '../localize.ts';
+import { localizeIn } from '../localize.ts';
 import { consistencyOf } from '../scoring/consistency.ts';
 import { adviceFor } from './advice.ts';
 import { describeDiagnosis, typedFor } from './events.ts';
@@ -225,7 +224,7 @@ function whatHappened(report: DrillReport, { language, labels }: RenderContext):
   return [
     {
       title: labels.whatHappened,
-      lead: withMemberNoun(localize(cause, language), report.engine),
+      lead: localizeIn(language, report.engine)(cause),
       excerpt: null,
       detail,
     },

@@ -9,7 +9,7 @@ import type { Lane, Mark, Span } from '#api/timeline/lane-model.ts';
 import { savedTimeline } from '#api/timeline/saved-timeline.ts';
 import { endOfStop } from '#api/timeline/story.ts';
 import { type Html, html } from '#base/html.ts';
-import { localize } from '../localize.ts';
+import { localizeIn } from '../localize.ts';
 import { responseTimes } from '../scoring/response-times.ts';
 import { type Sleeps, toRunTime } from '../sleep.ts';
 import { reportEvents } from './events.ts';
@@ -51,7 +51,7 @@ export function timelineChart(report: DrillReport, context: RenderContext, range
     );
   const described = describeTimeline(
     { ...lanes, marks: lanes.marks.filter((mark) => !isOwn(mark)) },
-    { engine: report.engine, localize: (text) => localize(text, language) },
+    { engine: report.engine, localize: localizeIn(language, report.engine) },
   );
   const own = ownMarks(report, context);
   const marks = [...described.marks, ...own, ...lossMarks(report, labels)].sort((a, b) => a.atMs - b.atMs);

@@ -3,7 +3,7 @@
 import { common, paxos, raft } from '#features/practice/lab/messages/explanations.zh.ts';
 import { lessons } from '#features/practice/lab/messages/lessons.zh.ts';
 import { recorded } from '#features/practice/lab/messages/recorded.zh.ts';
-import { type DisplayText, type MessageCatalogue, translateText } from '#i18n/message.ts';
+import { type DisplayText, type MessageCatalogue, renderText } from '#i18n/message.ts';
 import type { Language } from '#renderer/i18n/language.ts';
 import { useLanguage, useLocalize } from '#renderer/i18n/language-context.tsx';
 import { lab } from '#renderer/i18n/messages/lab.zh.ts';
@@ -19,7 +19,7 @@ const chinese: MessageCatalogue = new Map(
 
 export const labTranslations: Readonly<Record<Language, LabText>> = {
   en: (...texts) => texts.join(' '),
-  zh: (...texts) => texts.map((text) => translateText(text, chinese)).join(''),
+  zh: (...texts) => texts.map((text) => renderText(text, { catalogue: chinese })).join(''),
 };
 
 /** A recorded failure also has server messages, which the console's own catalogue translates. */
