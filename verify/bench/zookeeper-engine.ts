@@ -1,12 +1,8 @@
 /** The Apache ZooKeeper benchmark engine: three Java processes from Debian's packages. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { unreachable } from '#base/assert.ts';
-import {
-  type ApacheEnsemble,
-  type ApacheServer,
-  fourLetterWord,
-  prepareApacheEnsemble,
-} from '#client/testing/apache.ts';
+import { type ApacheEnsemble, type ApacheServer, prepareApacheEnsemble } from '#client/testing/apache.ts';
+import { fourLetterWord } from '#client/testing/real-server.ts';
 import {
   type Engine,
   type Ensemble,

@@ -5,12 +5,8 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'v
 import type { WorkloadSecond } from '#api/workload/workload.ts';
 import { repositoryRoot } from '#build/make.js';
 import { createZkClient, type ZkClient } from '#client/client.ts';
-import {
-  type ApacheEnsemble,
-  findApache,
-  fourLetterWord,
-  startApacheEnsemble,
-} from '#client/testing/apache.ts';
+import { type ApacheEnsemble, findApache, startApacheEnsemble } from '#client/testing/apache.ts';
+import { fourLetterWord } from '#client/testing/real-server.ts';
 import { selectedRelease } from '#client/testing/selected-release.ts';
 import { hasSshd, startSshd, type TestSshd } from '#features/production/connections/access/testing/sshd.ts';
 import { MusterHome } from './testing/muster-process.ts';

@@ -5,7 +5,7 @@ import { engineNames } from '#api/engine/engines.ts';
 import { hexId } from '#base/ids.ts';
 import { repositoryRoot } from '#build/make.js';
 import { createZkClient } from '#client/client.ts';
-import { quickStartFlags } from '#client/testing/apache.ts';
+import { quickStartFlags } from '#client/testing/real-server.ts';
 import { findOnPath } from '#control/drivers/java/locations.ts';
 import { findRuntime, JarDownloads } from '#features/shared/workload/applications/runtime.ts';
 import { type ExternalProgram, startExternal } from './testing/external-program.ts';

@@ -4,13 +4,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { repositoryRoot } from '#build/make.js';
 import { createZkClient, openAcl, type ZkClient } from '#client/client.ts';
-import {
-  type ApacheEnsemble,
-  findApache,
-  fourLetterWord,
-  startApacheEnsemble,
-} from '#client/testing/apache.ts';
+import { type ApacheEnsemble, findApache, startApacheEnsemble } from '#client/testing/apache.ts';
 import { expectSuccess } from '#client/testing/outcomes.ts';
+import { fourLetterWord } from '#client/testing/real-server.ts';
 import { selectedRelease } from '#client/testing/selected-release.ts';
 import { type ConsoleClient, connectConsole } from '#control/console-server/console-client.ts';
 import { MusterHome, readyLine } from './testing/muster-process.ts';

@@ -4,15 +4,20 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { createZkClient, type ZkClient } from '#client/client.ts';
-import { sendFourLetterWord } from '#client/four-letter-word.ts';
-import { quickStartFlags, serverArguments } from '#client/testing/apache.ts';
+import { ChildLauncher, endAll, signalAll } from '#client/testing/launcher.ts';
+import {
+  quickStartFlags,
+  quickTiming,
+  RealServer,
+  type Settings,
+  serverArguments,
+  serverList,
+  untilServing,
+} from '#client/testing/real-server.ts';
+import { until } from '#client/testing/until.ts';
 import { isAtLeast, type Release } from './releases.ts';
 import { address, clientHost, hostFolder, hostName, hostsFile, shell, spawnOn } from './sandbox.ts';
-
-/** The lines of `zoo.cfg`. Null omits one. */
-export type Settings = Readonly<Record<string, string | number | null>>;
 
 export const conf = '/opt/zookeeper/conf';
 export const classArchive = '/opt/zookeeper/cache/classes.jsa';
@@ -20,19 +25,6 @@ export const peerLine = (host: number): string => `${hostName(host)}:2888:3888`;
 export const debianClassPath = ['zookeeper', 'slf4j-log4j12', 'log4j-1.2', 'servlet-api']
   .map((name) => `/usr/share/java/${name}.jar`)
   .join(':');
-const waitMs = 150_000;
-
-export async function until(
-  what: string,
-  isMet: () => boolean | Promise<boolean>,
-  periodMs = 400,
-): Promise<void> {
-  const deadline = Date.now() + waitMs;
-  while (!(await isMet())) {
-    if (Date.now() > deadline) throw new Error(`Timed out waiting for ${what}`);
-    await sleep(periodMs);
-  }
-}
 
 export class Ensemble {
   readonly release: Release;
@@ -40,9 +32,9 @@ export class Ensemble {
   /** The server that the scenario breaks. */
   target: number;
   leader = 0;
-  readonly #settings = new Map<number, Settings>();
+  readonly #servers = new Map<number, RealServer<ChildLauncher>>();
   readonly #flags = new Map<number, readonly string[]>();
-  readonly #processes = new Map<number, ChildProcess>();
+  #client: ChildLauncher | null = null;
   readonly #held: (Server | ZkClient | ChildProcess)[] = [];
   #znodes = 0;
 
@@ -50,16 +42,14 @@ export class Ensemble {
     this.release = release;
     this.ids = Array.from({ length: size }, (_, index) => index + 1);
     this.target = target;
-    const peers = Object.fromEntries(size === 1 ? [] : this.ids.map((id) => [`server.${id}`, peerLine(id)]));
+    const peers = serverList(size === 1 ? [] : this.ids, peerLine);
     for (const host of [...this.ids, clientHost]) {
       this.writeConf(host, release.logging.file, release.logging.configuration(release.pattern));
       this.writeConf(host, 'hosts', `127.0.0.1 localhost\n${hostsFile}`);
     }
     for (const id of this.ids) {
       this.configure([id], {
-        tickTime: 500,
-        initLimit: 20,
-        syncLimit: 10,
+        ...quickTiming,
         dataDir: '/var/lib/zookeeper',
         clientPort: 2181,
         clientPortAddress: address(id),
@@ -74,13 +64,22 @@ export class Ensemble {
     return this.ids.filter((id) => id !== this.target);
   }
 
+  /** A host outside the ensemble can have a server too. */
+  server(host: number): RealServer<ChildLauncher> {
+    const args = () => serverArguments(this.#flagsOf(host), this.classPath('lib'), `${conf}/zoo.cfg`);
+    const server =
+      this.#servers.get(host) ??
+      new RealServer({
+        address: { host: address(host), port: 2181 },
+        configurationFile: `${hostFolder(host)}/conf/zoo.cfg`,
+        launcher: new ChildLauncher(() => spawnOn(host, ['java', ...args()])),
+      });
+    this.#servers.set(host, server);
+    return server;
+  }
+
   configure(ids: readonly number[], settings: Settings): void {
-    for (const id of ids) {
-      const merged = { ...this.#settings.get(id), ...settings };
-      this.#settings.set(id, merged);
-      const lines = Object.entries(merged).map(([key, value]) => (value === null ? '' : `${key}=${value}\n`));
-      this.writeConf(id, 'zoo.cfg', lines.join(''));
-    }
+    for (const id of ids) this.server(id).configure(settings);
   }
 
   /** Replaces the additional JVM flags for the next start. */
@@ -122,10 +121,8 @@ export class Ensemble {
     return [...this.jvmFlags, ...(this.#flags.get(host) ?? [])];
   }
 
-  #java(host: number, args: readonly string[]): ChildProcess {
-    const child = spawnOn(host, ['java', ...args]);
-    this.#processes.set(host, child);
-    return child;
+  #launchersOf(...hosts: number[]): ChildLauncher[] {
+    return hosts.flatMap((host) => (host === clientHost ? (this.#client ?? []) : this.server(host).launcher));
   }
 
   classPath(folder: string): string {
@@ -133,8 +130,7 @@ export class Ensemble {
   }
 
   start(...ids: number[]): void {
-    for (const id of ids)
-      this.#java(id, serverArguments(this.#flagsOf(id), this.classPath('lib'), `${conf}/zoo.cfg`));
+    for (const id of ids) this.server(id).launcher.launch();
   }
 
   /** Starts `zkCli`, which runs `commands` and then waits for more. */
@@ -142,21 +138,20 @@ export class Ensemble {
     const servers = ids.map((id) => `${hostName(id)}:${port}`).join(',');
     const main = 'org.apache.zookeeper.ZooKeeperMain';
     const args = [...this.#flagsOf(clientHost), '-cp', this.classPath('client'), main, '-server', servers];
-    this.#java(clientHost, args).stdin?.write(commands);
+    this.#client = new ChildLauncher(() => spawnOn(clientHost, ['java', ...args]));
+    this.#client.launch().stdin?.write(commands);
   }
 
   isRunning(host: number): boolean {
-    const child = this.#processes.get(host);
-    return child?.exitCode === null && child.signalCode === null;
+    return this.#launchersOf(host).some((launcher) => launcher.pids().length > 0);
   }
 
   signal(host: number, signal: NodeJS.Signals): void {
-    this.#processes.get(host)?.kill(signal);
+    signalAll(this.#launchersOf(host), signal);
   }
 
-  async stop(...hosts: number[]): Promise<void> {
-    for (const host of hosts) this.signal(host, 'SIGTERM');
-    await until('the processes to exit', () => !hosts.some((host) => this.isRunning(host)));
+  stop(...hosts: number[]): Promise<void> {
+    return endAll(this.#launchersOf(...hosts), 'SIGTERM');
   }
 
   async restart(...ids: number[]): Promise<void> {
@@ -164,20 +159,13 @@ export class Ensemble {
     this.start(...ids);
   }
 
-  /** Empty if the server does not answer. */
-  async srvr(id: number): Promise<string> {
-    const server = { host: address(id), port: 2181 };
-    const response = await sendFourLetterWord(server, { word: 'srvr', deadlineMs: 5000, tls: null });
-    return response.ok ? response.value.text : '';
+  srvr(id: number): Promise<string> {
+    return this.server(id).srvr();
   }
 
   async untilServing(ids = this.ids): Promise<void> {
-    await until(`servers ${ids.join(', ')} to serve`, async () => {
-      const reports = await Promise.all(ids.map((id) => this.srvr(id)));
-      this.leader =
-        ids[reports.findIndex((report) => /Mode: (leader|standalone)/.test(report))] ?? this.leader;
-      return reports.every((report) => report.includes('Mode: '));
-    });
+    const modes = await untilServing(ids.map((id) => this.server(id)));
+    this.leader = ids[modes.findIndex((mode) => mode === 'leader' || mode === 'standalone')] ?? this.leader;
   }
 
   async untilLogged(pattern: RegExp, hosts = [...this.ids, clientHost]): Promise<void> {
@@ -223,7 +211,12 @@ export class Ensemble {
 
   async delaySyncs(id: number, seconds: number): Promise<void> {
     const injection = ['-e', 'trace=fdatasync', '-e', `inject=fdatasync:delay_enter=${seconds}s`];
-    const strace = spawn('strace', ['-f', '-o/dev/null', ...injection, `-p${this.#processes.get(id)?.pid}`]);
+    const strace = spawn('strace', [
+      '-f',
+      '-o/dev/null',
+      ...injection,
+      `-p${this.server(id).launcher.child?.pid}`,
+    ]);
     this.#held.push(strace);
     await once(strace.stderr, 'data');
   }
@@ -239,7 +232,7 @@ export class Ensemble {
   /** Saves what an operator would collect from each host that has run a process. */
   async collect(folder: string): Promise<void> {
     mkdirSync(folder, { recursive: true });
-    const started = this.ids.filter((id) => this.#processes.has(id));
+    const started = this.ids.filter((id) => this.server(id).launcher.child !== null);
     const reports = await Promise.all(started.map((id) => this.srvr(id)));
     for (const [index, id] of started.entries()) {
       const server = join(folder, hostName(id));
@@ -253,6 +246,6 @@ export class Ensemble {
       );
       writeFileSync(join(server, 'ls.txt'), this.inData(id, 'LC_ALL=C TZ=UTC ls -l version-2 2>&1 || :'));
     }
-    if (this.#processes.has(clientHost)) writeFileSync(join(folder, 'client.log'), this.log(clientHost));
+    if (this.#client !== null) writeFileSync(join(folder, 'client.log'), this.log(clientHost));
   }
 }

@@ -1,6 +1,7 @@
 /** The ways in which the servers are broken. Each name begins with the cause that the doctor should report. */
 
-import { peerLine, type Settings } from './ensemble.ts';
+import type { Settings } from '#client/testing/real-server.ts';
+import { peerLine } from './ensemble.ts';
 import { isAtLeast } from './releases.ts';
 import { address, clientHost, restoreTraffic, restrictTraffic, userId } from './sandbox.ts';
 import type { Scenario, Step } from './scenario.ts';

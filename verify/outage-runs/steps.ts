@@ -3,7 +3,8 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { conf, type Ensemble, peerLine, type Settings } from './ensemble.ts';
+import type { Settings } from '#client/testing/real-server.ts';
+import { conf, type Ensemble, peerLine } from './ensemble.ts';
 import { address, clientHost, hostFolder, hostName, hostsFile, restrictTraffic, shell } from './sandbox.ts';
 import type { Step } from './scenario.ts';
 

@@ -4,14 +4,9 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { decodeUtf8 } from '#base/utf8.ts';
 import { repositoryRoot } from '#build/make.js';
-import {
-  findApache,
-  fourLetterWord,
-  quickStartFlags,
-  startApacheEnsemble,
-  zookeeperJar,
-} from '#client/testing/apache.ts';
+import { findApache, startApacheEnsemble, zookeeperJar } from '#client/testing/apache.ts';
 import { expectSuccess } from '#client/testing/outcomes.ts';
+import { fourLetterWord, quickStartFlags } from '#client/testing/real-server.ts';
 import { runningServers } from '#features/production/outage/incident/testing/real-servers.ts';
 import { connectTo } from '#features/shared/copies/testing/record-outage.ts';
 import { runExternal } from '#verify/e2e/testing/external-program.ts';

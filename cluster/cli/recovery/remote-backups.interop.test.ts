@@ -8,10 +8,10 @@ import {
   type ApacheEnsemble,
   type ApacheServer,
   findApache,
-  fourLetterWord,
   startApacheEnsemble,
 } from '#client/testing/apache.ts';
 import { expectSuccess } from '#client/testing/outcomes.ts';
+import { fourLetterWord } from '#client/testing/real-server.ts';
 import { backUpHosts } from '#features/production/outage/backups/worker/take-backup.ts';
 import type { Host } from '#features/production/outage/hosts/host.ts';
 import { testHosts } from '#features/production/outage/hosts/testing/test-hosts.ts';

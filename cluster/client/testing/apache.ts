@@ -1,29 +1,23 @@
-/** Real Apache ZooKeeper servers for tests and benchmarks, from Debian's packages. */
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
+/** Ensembles of Apache ZooKeeper on loopback for tests and benchmarks, from Debian's packages. */
+import { spawn } from 'node:child_process';
 import { accessSync, constants, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { formatServer } from '#base/connect-string.ts';
+import { formatServer, type ServerAddress } from '#base/connect-string.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { freePorts } from '#control/supervisor/testing/free-ports.ts';
+import { ChildLauncher, endAll } from './launcher.ts';
+import { quickStartFlags, quickTiming, RealServer, serverArguments, serverList } from './real-server.ts';
+import { until } from './until.ts';
 
 /** The manifest of Debian's jar lists its dependencies. */
 export const zookeeperJar = '/usr/share/java/zookeeper.jar';
 /** Required by the AdminServer. */
 const servletJar = '/usr/share/java/servlet-api.jar';
 const debianClassPath = `/etc/zookeeper/conf:${zookeeperJar}:${servletJar}`;
-const mainClass = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
-/** These reduce the CPU time of a short-lived JVM, at the cost of its peak speed. */
-export const quickStartFlags = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'];
 const readyTimeoutMs = 50_000;
 const startAttemptsMax = 2;
 const pollMs = 25;
-const wordTimeoutMs = 10_000;
-/** Short, because a starting server may never respond and the query must be retried. */
-const startWordTimeoutMs = 2_000;
 
 /** Returns the path of `java`, or the reason ZooKeeper cannot run on this machine. */
 export function findApache(): Result<{ readonly java: string }, string> {
@@ -36,31 +30,59 @@ export function findApache(): Result<{ readonly java: string }, string> {
   return ok({ java });
 }
 
-/** The arguments of `java` for every Apache server that a test, a benchmark or an outage run starts. */
-export const serverArguments = (flags: readonly string[], classPath: string, configurationFile: string) => [
-  ...flags,
-  '-cp',
-  classPath,
-  mainClass,
-  configurationFile,
-];
-
-export interface ApacheServer {
+export class ApacheServer extends RealServer<ChildLauncher> {
   /** Contains the snapshots and transaction logs. */
   readonly dataFolder: string;
   readonly clientPort: number;
-  readonly configurationFile: string;
   /** What `start` runs. */
   readonly command: readonly string[];
-  isServing(): Promise<boolean>;
+
+  constructor(options: {
+    readonly folder: string;
+    readonly address: ServerAddress;
+    readonly configurationFile: string;
+    readonly java: string;
+    readonly args: readonly string[];
+  }) {
+    const { folder, address, configurationFile, java, args } = options;
+    const launcher = new ChildLauncher(() => spawn(java, args, { cwd: folder, stdio: 'ignore' }));
+    super({ address, configurationFile, launcher, srvrTimeoutMs: 2_000 });
+    this.dataFolder = join(folder, 'data/version-2');
+    this.clientPort = address.port;
+    this.command = [java, ...args];
+  }
+
   /** Null while stopped. */
-  readonly pid: number | null;
+  get pid(): number | null {
+    return this.launcher.pids()[0] ?? null;
+  }
+
   /** Resolves once the server is serving clients. */
-  start(timeoutMs?: number): Promise<void>;
+  async start(timeoutMs = readyTimeoutMs): Promise<void> {
+    const name = `Apache ZooKeeper on port ${this.clientPort}`;
+    const isReady = async () => {
+      if (await this.isServing()) return true;
+      const { ending } = this.launcher;
+      if (ending !== null) throw new Error(`${name} exited with ${ending} before it was serving`);
+      return false;
+    };
+    this.launcher.launch();
+    try {
+      await until(`${name} to serve`, isReady, pollMs, timeoutMs);
+    } catch (failure) {
+      await this.kill();
+      throw failure;
+    }
+  }
+
   /** Sends SIGTERM, like ZooKeeper's stop script, and waits for exit. */
-  stop(): Promise<void>;
-  /** SIGKILL. */
-  kill(): Promise<void>;
+  stop(): Promise<void> {
+    return endAll([this.launcher], 'SIGTERM', pollMs);
+  }
+
+  kill(): Promise<void> {
+    return endAll([this.launcher], 'SIGKILL', pollMs);
+  }
 }
 
 export interface ApacheEnsemble {
@@ -121,138 +143,59 @@ export async function startApacheEnsemble(options: ApacheOptions): Promise<Apach
 export async function prepareApacheEnsemble(options: ApacheOptions): Promise<ApacheEnsemble> {
   const found = options.java === undefined ? findApache() : ok({ java: options.java });
   if (!found.ok) throw new Error(`cannot start Apache ZooKeeper: ${found.error}`);
-  const { members, tickMs = 500, configuration = [], systemProperties = [] } = options;
+  const { members, tickMs = quickTiming.tickTime, configuration = [], systemProperties = [] } = options;
   const { observers = 0, host = '127.0.0.1', classPath = debianClassPath, whitelist = '*' } = options;
   const folder = mkdtempSync(join(tmpdir(), 'muster-apache-'));
   const ports = await freePorts((members + observers) * 3);
   const ids = Array.from({ length: members + observers }, (_, index) => index + 1);
   const port = (id: number, use: number): number => ports[(id - 1) * 3 + use] ?? 0;
-  const peers = ids.map((id) => {
+  const peers = serverList(members === 1 ? [] : ids, (id) => {
     const client = options.isLegacy ? '' : `;${formatServer({ host, port: port(id, 0) })}`;
-    return `server.${id}=127.0.0.1:${port(id, 1)}:${port(id, 2)}${id > members ? ':observer' : ''}${client}`;
+    return `127.0.0.1:${port(id, 1)}:${port(id, 2)}${id > members ? ':observer' : ''}${client}`;
   });
   const jvmFlags = [
     `-Xmx${options.heapMegabytes ?? 512}m`,
     ...(options.isBenchmark ? [] : quickStartFlags),
     ...systemProperties.map((property) => `-D${property}`),
   ];
-  const servers = ids.map((id) =>
-    apacheServer({
-      java: found.value.java,
-      folder: join(folder, `${options.isTarball ? 'zk' : ''}${id}`),
-      fileName: options.isTarball ? 'conf/zoo.cfg' : 'zoo.cfg',
-      id,
-      host,
-      classPath,
-      jvmFlags,
-      clientPort: port(id, 0),
-      configuration: [
-        `tickTime=${tickMs}`,
-        ...['initLimit=20', 'syncLimit=10', 'maxClientCnxns=0'].filter(
-          (line) => !configuration.some((it) => it.split('=')[0] === line.split('=')[0]),
-        ),
-        'admin.enableServer=false',
-        ...(whitelist === null ? [] : [`4lw.commands.whitelist=${whitelist}`]),
-        `clientPortAddress=${host}`,
-        ...(id > members ? ['peerType=observer'] : []),
-        ...(members === 1 ? [] : peers),
-        ...configuration,
-        ...(options.configurationOf?.(id) ?? []),
-      ],
-    }),
+  // The diagnosis reports a repeated key as a risk.
+  const overridden = ['initLimit', 'syncLimit', 'maxClientCnxns'].filter((name) =>
+    configuration.some((line) => line.startsWith(`${name}=`)),
   );
+  const servers = ids.map((id) => {
+    const own = join(folder, `${options.isTarball ? 'zk' : ''}${id}`);
+    const [dataDir, file] = [join(own, 'data'), join(own, options.isTarball ? 'conf/zoo.cfg' : 'zoo.cfg')];
+    for (const path of [dataDir, dirname(file)]) mkdirSync(path, { recursive: true });
+    writeFileSync(join(dataDir, 'myid'), `${id}\n`);
+    const server = new ApacheServer({
+      folder: own,
+      address: { host, port: port(id, 0) },
+      configurationFile: file,
+      java: found.value.java,
+      args: serverArguments(jvmFlags, classPath, file),
+    });
+    const settings = {
+      dataDir,
+      clientPort: server.clientPort,
+      ...quickTiming,
+      tickTime: tickMs,
+      maxClientCnxns: 0,
+      ...Object.fromEntries(overridden.map((name) => [name, null])),
+      'admin.enableServer': 'false',
+      '4lw.commands.whitelist': whitelist,
+      clientPortAddress: host,
+      peerType: id > members ? 'observer' : null,
+      ...peers,
+    };
+    server.configure(settings, [...configuration, ...(options.configurationOf?.(id) ?? [])]);
+    return server;
+  });
   const close = async (): Promise<void> => {
     await Promise.all(servers.map((server) => server.kill()));
     rmSync(folder, { recursive: true, force: true });
   };
-  const addresses = servers.map(({ clientPort }) => formatServer({ host, port: clientPort }));
+  const addresses = servers.map(({ address }) => formatServer(address));
   return { folder, servers, connect: addresses.join(','), close };
-}
-
-/** Sends a four-letter word to a local server. Returns an empty string if there is no response. */
-export function fourLetterWord(
-  port: number,
-  word: string,
-  { timeoutMs = wordTimeoutMs, host = '127.0.0.1' } = {},
-): Promise<string> {
-  return new Promise((resolve) => {
-    let text = '';
-    const socket = connect({ host, port }, () => socket.write(word));
-    socket.setTimeout(timeoutMs, () => socket.destroy());
-    socket.setEncoding('utf8');
-    socket.on('data', (chunk) => {
-      text += chunk;
-    });
-    // The server is not up.
-    socket.on('error', () => resolve(''));
-    socket.on('close', () => resolve(text));
-  });
-}
-
-function apacheServer(options: {
-  readonly java: string;
-  readonly folder: string;
-  readonly fileName: string;
-  readonly id: number;
-  readonly host: string;
-  readonly classPath: string;
-  readonly jvmFlags: readonly string[];
-  readonly clientPort: number;
-  readonly configuration: readonly string[];
-}): ApacheServer {
-  const { java, folder, id, host, classPath, jvmFlags, clientPort, configuration } = options;
-  const data = join(folder, 'data');
-  const file = join(folder, options.fileName);
-  const args = serverArguments(jvmFlags, classPath, file);
-  const isServing = async () =>
-    (await fourLetterWord(clientPort, 'srvr', { timeoutMs: startWordTimeoutMs, host })).includes('Mode: ');
-  for (const path of [data, dirname(file)]) mkdirSync(path, { recursive: true });
-  writeFileSync(join(data, 'myid'), `${id}\n`);
-  writeFileSync(file, [`dataDir=${data}`, `clientPort=${clientPort}`, ...configuration, ''].join('\n'));
-  let child: ChildProcess | null = null;
-  const killOnExit = (): void => {
-    child?.kill('SIGKILL');
-  };
-
-  async function terminate(signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
-    if (child === null) return;
-    const running = child;
-    const exited = running.exitCode === null && running.signalCode === null ? once(running, 'exit') : null;
-    running.kill(signal);
-    await exited;
-    process.off('exit', killOnExit);
-    child = null;
-  }
-
-  return {
-    dataFolder: join(data, 'version-2'),
-    clientPort,
-    configurationFile: file,
-    command: [java, ...args],
-    isServing,
-    get pid() {
-      return child?.pid ?? null;
-    },
-    start: async (timeoutMs = readyTimeoutMs) => {
-      const started = spawn(java, args, { cwd: folder, stdio: 'ignore' });
-      child = started;
-      process.once('exit', killOnExit);
-      const deadline = performance.now() + timeoutMs;
-      while (!(await isServing())) {
-        const hasExited = started.exitCode !== null || started.signalCode !== null;
-        if (hasExited || performance.now() > deadline) {
-          await terminate('SIGKILL');
-          const problem = hasExited
-            ? `exited with ${started.exitCode ?? started.signalCode} before it was serving`
-            : `did not start within ${timeoutMs} ms`;
-          throw new Error(`Apache ZooKeeper on port ${clientPort} ${problem}`);
-        }
-        await sleep(pollMs);
-      }
-    },
-    stop: () => terminate('SIGTERM'),
-    kill: () => terminate('SIGKILL'),
-  };
 }
 
 function isExecutable(file: string): boolean {

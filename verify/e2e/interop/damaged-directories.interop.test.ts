@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { conditionOf } from '#cli/shared/server-files-text.ts';
-import { quickStartFlags } from '#client/testing/apache.ts';
+import { quickStartFlags } from '#client/testing/real-server.ts';
 import { hostContext, stateFolder } from '#control/console-server/state-folder.ts';
 import { findInstallation } from '#control/drivers/zookeeper/installation.ts';
 import { freePorts } from '#control/supervisor/testing/free-ports.ts';

@@ -2,7 +2,8 @@
 import { join } from 'node:path';
 import { assert, describe, expect, it, onTestFinished } from 'vitest';
 import { repositoryRoot } from '#build/make.js';
-import { fourLetterWord, startApacheEnsemble } from '#client/testing/apache.ts';
+import { startApacheEnsemble } from '#client/testing/apache.ts';
+import { fourLetterWord } from '#client/testing/real-server.ts';
 import { readEnsemble, waitForHealth } from '../testing/instance-console.ts';
 import { MusterHome } from '../testing/muster-process.ts';
 import { isZooKeeperMissing } from '../testing/zookeeper-ensemble.ts';

@@ -5,8 +5,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Supervisor } from '#app/supervisor.ts';
 import { repositoryRoot } from '#build/make.js';
 import { createZkClient } from '#client/client.ts';
-import { fourLetterWord } from '#client/testing/apache.ts';
 import { expectSuccess } from '#client/testing/outcomes.ts';
+import { fourLetterWord } from '#client/testing/real-server.ts';
 import { eventually, pidOf, processOf, TestEnsembles } from '#control/supervisor/testing/test-ensemble.ts';
 import {
   clientPortOf,

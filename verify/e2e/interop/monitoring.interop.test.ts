@@ -7,13 +7,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Supervisor } from '#app/supervisor.ts';
 import { repositoryRoot } from '#build/make.js';
 import { createZkClient, type ZkClient } from '#client/client.ts';
-import {
-  type ApacheEnsemble,
-  findApache,
-  fourLetterWord,
-  startApacheEnsemble,
-} from '#client/testing/apache.ts';
+import { type ApacheEnsemble, findApache, startApacheEnsemble } from '#client/testing/apache.ts';
 import { expectSuccess } from '#client/testing/outcomes.ts';
+import { fourLetterWord } from '#client/testing/real-server.ts';
 import { freePorts } from '#control/supervisor/testing/free-ports.ts';
 import { TestEnsembles } from '#control/supervisor/testing/test-ensemble.ts';
 

@@ -5,12 +5,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { repositoryRoot } from '#build/make.js';
 import { SaslLogin } from '#client/sasl-login.ts';
-import {
-  type ApacheEnsemble,
-  findApache,
-  fourLetterWord,
-  startApacheEnsemble,
-} from '#client/testing/apache.ts';
+import { type ApacheEnsemble, findApache, startApacheEnsemble } from '#client/testing/apache.ts';
+import { fourLetterWord } from '#client/testing/real-server.ts';
 import { TestEnsembles } from '#control/supervisor/testing/test-ensemble.ts';
 import { createSaslUser } from '#engine/store/sasl-digest.ts';
 import { md5Hex } from '#engine/store/testing/sasl-response.ts';

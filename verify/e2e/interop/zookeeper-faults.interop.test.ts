@@ -3,7 +3,7 @@ import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { createZkClient } from '#client/client.ts';
-import { fourLetterWord } from '#client/testing/apache.ts';
+import { fourLetterWord } from '#client/testing/real-server.ts';
 import { eventually, exists, pidOf, processOf } from '#control/supervisor/testing/test-ensemble.ts';
 import { isZooKeeperMissing } from '../testing/zookeeper-ensemble.ts';
 import {

@@ -3,7 +3,8 @@ import { accessSync, constants, mkdirSync, readdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { fail, ok, type Result } from '#base/result.ts';
 import { repositoryRoot } from '#build/make.js';
-import { findApache, quickStartFlags } from '#client/testing/apache.ts';
+import { findApache } from '#client/testing/apache.ts';
+import { quickStartFlags } from '#client/testing/real-server.ts';
 import { runExternal } from './external-program.ts';
 
 const zookeeperJar = '/usr/share/java/zookeeper.jar';

@@ -1,7 +1,8 @@
 /** Runs commands in `zkCli.sh` and captures the output of each. */
 import { existsSync } from 'node:fs';
 import { fail, ok, type Result } from '#base/result.ts';
-import { findApache, quickStartFlags } from '#client/testing/apache.ts';
+import { findApache } from '#client/testing/apache.ts';
+import { quickStartFlags } from '#client/testing/real-server.ts';
 import type { Responses } from './compare.ts';
 import { runExternal } from './external-program.ts';
 

@@ -7,7 +7,7 @@ import type { Supervisor } from '#app/supervisor.ts';
 import type { Result } from '#base/result.ts';
 import { repositoryRoot } from '#build/make.js';
 import { createZkClient, type ZkClient } from '#client/client.ts';
-import { fourLetterWord } from '#client/testing/apache.ts';
+import { fourLetterWord } from '#client/testing/real-server.ts';
 import type { SupervisorOptions } from '#control/supervisor/supervisor-options.ts';
 import { TestEnsembles } from '#control/supervisor/testing/test-ensemble.ts';
 import { startZooKeeperEnsemble } from './zookeeper-ensemble.ts';

@@ -5,7 +5,8 @@ import { basename } from 'node:path';
 import { assert } from '#base/assert.ts';
 import { configPath } from '#base/path.ts';
 import { createZkClient } from '#client/client.ts';
-import { peerLine, until } from '../ensemble.ts';
+import { until } from '#client/testing/until.ts';
+import { peerLine } from '../ensemble.ts';
 import type { Hosts } from '../repair/hosts.ts';
 import { address, clientHost, hostFolder, serverHosts, shell, userId } from '../sandbox.ts';
 

@@ -6,7 +6,10 @@ import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { shellQuote } from '#base/command-text.ts';
 import { createZkClient } from '#client/client.ts';
-import { conf, Ensemble, peerLine, until } from '../ensemble.ts';
+import { endAll, findPids } from '#client/testing/launcher.ts';
+import { RealServer } from '#client/testing/real-server.ts';
+import { until } from '#client/testing/until.ts';
+import { conf, Ensemble, peerLine } from '../ensemble.ts';
 import type { Release } from '../releases.ts';
 import { address, hostFolder, hostName, onHost, shell, systemPath, userId } from '../sandbox.ts';
 import { Pipeline } from './pipeline.ts';
@@ -116,13 +119,23 @@ SSH_CONNECTION=1 USER=zookeeper exec ${onHost} "$host" "\${AS_USER:-$((${userId(
     return names.sort((a, b) => a.length - b.length || (a < b ? -1 : 1)).map((name) => join(folder, name));
   }
 
-  processes(id: number): number[] {
-    return (shell(`pgrep -u ${userId(id)} -x java || :`).match(/\d+/g) ?? []).map(Number);
+  /** The server of `zk`, as `zkServer.sh` runs it. */
+  protected server(id: number): RealServer {
+    const { address, configurationFile } = this.zk.server(id);
+    const launcher = {
+      launch: () => runOn(id, 'bin/zkServer.sh start'),
+      pids: () => findPids('-u', String(userId(id)), '-x', 'java'),
+    };
+    return new RealServer({ address, configurationFile, launcher });
+  }
+
+  processes(id: number): readonly number[] {
+    return this.server(id).launcher.pids();
   }
 
   /** Returns a second after the start, when each server may still fail. */
   async launch(...ids: number[]): Promise<void> {
-    await Promise.all(ids.map((id) => runOn(id, 'bin/zkServer.sh start')));
+    await Promise.all(ids.map((id) => this.server(id).launcher.launch()));
   }
 
   /** Returns once each server has exited or answers, and a running majority has had time to elect a leader. */
@@ -152,10 +165,12 @@ SSH_CONNECTION=1 USER=zookeeper exec ${onHost} "$host" "\${AS_USER:-$((${userId(
     await this.zk.untilServing(ids);
   }
 
-  /** As in a power failure: no server outlives another for long enough to hold an election. */
-  async kill(...ids: number[]): Promise<void> {
-    shell(`kill -9 ${ids.flatMap((id) => this.processes(id)).join(' ')} 2>/dev/null || :`);
-    await until('the servers to end', () => ids.every((id) => this.processes(id).length === 0));
+  /** As in a power failure. */
+  kill(...ids: number[]): Promise<void> {
+    return endAll(
+      ids.map((id) => this.server(id).launcher),
+      'SIGKILL',
+    );
   }
 
   log(id: number): string {
@@ -166,8 +181,8 @@ SSH_CONNECTION=1 USER=zookeeper exec ${onHost} "$host" "\${AS_USER:-$((${userId(
   }
 
   async serving(): Promise<number[]> {
-    const reports = await Promise.all(this.zk.ids.map((id) => this.zk.srvr(id)));
-    return this.zk.ids.filter((_, index) => reports[index]?.includes('Mode: '));
+    const isServing = await Promise.all(this.zk.ids.map((id) => this.server(id).isServing()));
+    return this.zk.ids.filter((_, index) => isServing[index]);
   }
 
   /** Creates znodes and changes every fifth, until a write fails. With `also`, it first changes that existing znode. */

@@ -1,7 +1,7 @@
 /** Outages in which no disk loses anything: kills, pauses, partitions and reboots under pipelined writes. */
 import { rmSync } from 'node:fs';
 import { createSeededRandom } from '#base/seeded-random.ts';
-import { until } from '../ensemble.ts';
+import { until } from '#client/testing/until.ts';
 import { address, shell, userId } from '../sandbox.ts';
 import type { RepairCase } from './cases.ts';
 import type { Hosts } from './hosts.ts';

@@ -1,7 +1,8 @@
 /** Steps that set an outage up. A step throws if the servers do not reach the state that its case is about. */
 import { assert } from '#base/assert.ts';
 import { createZkClient } from '#client/client.ts';
-import { conf, debianClassPath, until } from '../ensemble.ts';
+import { until } from '#client/testing/until.ts';
+import { conf, debianClassPath } from '../ensemble.ts';
 import { address, hostFolder, shell } from '../sandbox.ts';
 import { issueCertificate } from '../steps.ts';
 import { faults, saveVolumes } from './faults.ts';

@@ -1,14 +1,12 @@
 /** Installs one server in each layout. Debian's init script and Kafka's scripts are imitated. */
 import { readFileSync } from 'node:fs';
-import { quickStartFlags } from '#client/testing/apache.ts';
+import { mainClass, quickStartFlags } from '#client/testing/real-server.ts';
 import { classArchive } from '../ensemble.ts';
 import type { Release } from '../releases.ts';
 import { hostFolder } from '../sandbox.ts';
 import type { Machine } from './machine.ts';
 import type { RoutineSettings } from './settings.ts';
 import systemctl from './systemctl.sh?raw';
-
-export const mainClass = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
 
 /** The settings of the routine's script, with their true values. */
 export type Variables = Readonly<Record<string, string>>;

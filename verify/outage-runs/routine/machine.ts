@@ -5,7 +5,7 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { until } from '../ensemble.ts';
+import { until } from '#client/testing/until.ts';
 import { address, clientHost, hostFolder, hostName, serverHosts, shell, systemPath } from '../sandbox.ts';
 
 const ssh = `#!/bin/sh

@@ -1,11 +1,17 @@
 /** The installed servers of one seed, and what can be observed of them without the routine's script. */
 import { assert } from '#base/assert.ts';
-import { sendFourLetterWord } from '#client/four-letter-word.ts';
-import { until } from '../ensemble.ts';
+import {
+  formatSettings,
+  mainClass,
+  RealServer,
+  serverList,
+  untilServing,
+} from '#client/testing/real-server.ts';
+import { until } from '#client/testing/until.ts';
 import type { Release } from '../releases.ts';
 import { Hosts, runOn } from '../repair/hosts.ts';
 import { address, hostName } from '../sandbox.ts';
-import { type Installation, install, mainClass } from './installations.ts';
+import { type Installation, install } from './installations.ts';
 import { Machine, prepareNetwork } from './machine.ts';
 import type { RoutineSettings } from './settings.ts';
 
@@ -37,21 +43,29 @@ export class Servers extends Hosts {
     const { monitoring, layout } = settings;
     const isShared = layout === 'sharedHost';
     const offset = (id: number) => (isShared ? id - 1 : 0);
-    const list = servers.voters.map(
-      (id) => `server.${id}=${hostName(isShared ? 1 : id)}:${2888 + offset(id)}:${3888 + offset(id)}`,
+    const list = serverList(
+      servers.voters,
+      (id) => `${hostName(isShared ? 1 : id)}:${2888 + offset(id)}:${3888 + offset(id)}`,
     );
     prepareNetwork();
     for (const id of servers.voters) {
       const machine = (isShared ? servers.all[0]?.machine : undefined) ?? (await Machine.boot(id));
       const port = 2181 + offset(id);
-      const lines = [
-        'tickTime=500\ninitLimit=60\nsyncLimit=30\nmaxSessionTimeout=40000\npreAllocSize=64\nsnapCount=200',
-        `clientPort=${port}`,
-        monitoring === 'AdminServer' ? `admin.serverPort=${8080 + offset(id)}` : 'admin.enableServer=false',
-        ...(monitoring === 'mntr' ? ['4lw.commands.whitelist=srvr,mntr'] : []),
+      const configuration = formatSettings({
+        tickTime: 500,
+        initLimit: 60,
+        syncLimit: 30,
+        maxSessionTimeout: 40_000,
+        preAllocSize: 64,
+        snapCount: 200,
+        clientPort: port,
+        ...(monitoring === 'AdminServer'
+          ? { 'admin.serverPort': 8080 + offset(id) }
+          : { 'admin.enableServer': 'false' }),
+        '4lw.commands.whitelist': monitoring === 'mntr' ? 'srvr,mntr' : null,
         ...list,
-      ];
-      const installation = install({ machine, id, release, settings }, `${lines.join('\n')}\n`);
+      });
+      const installation = install({ machine, id, release, settings }, configuration);
       servers.all.push({ ...installation, id, machine, port });
     }
     return servers;
@@ -71,20 +85,19 @@ export class Servers extends Hosts {
     return `${address(this.at(id).machine.host)}:${this.at(id).port}`;
   }
 
-  override processes(id: number): number[] {
-    return this.at(id).machine.processes(mainClass, this.at(id).conf);
-  }
-
-  override async launch(...ids: number[]): Promise<void> {
-    await Promise.all(ids.map((id) => runOn(this.at(id).machine.host, this.at(id).start)));
+  protected override server(id: number): RealServer {
+    const { machine, port, conf, start } = this.at(id);
+    return new RealServer({
+      address: { host: address(machine.host), port },
+      configurationFile: conf,
+      launcher: { launch: () => runOn(machine.host, start), pids: () => machine.processes(mainClass, conf) },
+      srvrTimeoutMs: 10_000,
+    });
   }
 
   override async form(...ids: number[]): Promise<void> {
     await this.launch(...ids);
-    await until(`servers ${ids} to serve`, async () => {
-      const serving = await this.serving();
-      return ids.every((id) => serving.includes(id));
-    });
+    await untilServing(ids.map((id) => this.server(id)));
   }
 
   /** The supervisor stops restarting the server, as systemd does at its start limit. */
@@ -97,9 +110,7 @@ export class Servers extends Hosts {
   /** Has one entry for each serving server. */
   async statuses(): Promise<Status[]> {
     const answers = this.reachable.map(async (id) => {
-      const server = { host: address(this.at(id).machine.host), port: this.at(id).port };
-      const answer = await sendFourLetterWord(server, { word: 'srvr', deadlineMs: 10_000, tls: null });
-      const [, zxid, mode] = /Zxid: (\w+)\s+Mode: (\w+)/.exec(answer.ok ? answer.value.text : '') ?? [];
+      const [, zxid, mode] = /Zxid: (\w+)\s+Mode: (\w+)/.exec(await this.server(id).srvr()) ?? [];
       return mode === undefined ? [] : [{ id, mode, zxid: Number(zxid) }];
     });
     return (await Promise.all(answers)).flat();

@@ -6,13 +6,21 @@ import { assert, expect, onTestFinished } from 'vitest';
 import { routineScript } from '#api/runbook/routine-script.ts';
 import { shellQuote } from '#base/command-text.ts';
 import { createZkClient } from '#client/client.ts';
+import { endAll, findPids, signalAll } from '#client/testing/launcher.ts';
+import {
+  formatSettings,
+  RealServer,
+  serverArguments,
+  serverList,
+  untilServing,
+} from '#client/testing/real-server.ts';
 import { hostContext, stateFolder } from '#control/console-server/state-folder.ts';
 import { findInstallation } from '#control/drivers/zookeeper/installation.ts';
 import { loggingConfigurations } from '#control/drivers/zookeeper/logging.ts';
 import { freePorts } from '#control/supervisor/testing/free-ports.ts';
 import { temporaryFolder } from '#control/supervisor/testing/temporary-folder.ts';
 import type { TaughtCommand } from '#drills/course/taught-commands.ts';
-import { commandLine, modeIn, type Placeholders } from '../examine.ts';
+import { commandLine, type Placeholders } from '../examine.ts';
 
 const installation = await findInstallation({ stateFolder: stateFolder(hostContext()) });
 export const hasZooKeeper = installation.ok;
@@ -45,6 +53,7 @@ export class Host {
   readonly folder: string;
   readonly port: number;
   readonly transcript: string[];
+  readonly server: RealServer;
   readonly #settings: string;
 
   constructor(id: number, { root, port, transcript }: { root: string; port: number; transcript: string[] }) {
@@ -55,8 +64,12 @@ export class Host {
     const isDebian = hasOtherOwner || classPath.includes(debianJar);
     const { option, fileName, server } = loggingConfigurations[isDebian ? 'log4j' : logging];
     const jars = (isDebian ? [debianJar, ...logger] : classPath).join(':');
-    const command = `${asOwner}${shellQuote(java)} -Xmx96m -XX:TieredStopAtLevel=1 -cp ${shellQuote(jars)} ${option}${fileName} org.apache.zookeeper.server.quorum.QuorumPeerMain ${folder}/zoo.cfg`;
-    const findPid = `pgrep -f '^[^ ]*java .*QuorumPeerMain ${folder}/'`;
+    const configurationFile = join(folder, 'zoo.cfg');
+    const flags = ['-Xmx96m', '-XX:TieredStopAtLevel=1', `${option}${fileName}`];
+    const command =
+      asOwner + [java, ...serverArguments(flags, jars, configurationFile)].map(shellQuote).join(' ');
+    const pattern = `^[^ ]*java .*QuorumPeerMain ${folder}/`;
+    const findPid = `pgrep -f '${pattern}'`;
     const restarting = `start) [ -e enabled ] && exit; : >enabled
   (while [ -e enabled ]; do ${command}; sleep 1; done; : >stopped) >/dev/null 2>&1 </dev/null & ;;
 stop) [ -e enabled ] || exit 0; rm enabled
@@ -74,6 +87,8 @@ stop) kill ${id === 2 ? '' : '-9 '}$(${findPid}) 2>/dev/null || { echo 'No serve
     this.folder = folder;
     this.port = port;
     this.transcript = transcript;
+    const launcher = { launch: () => this.start(), pids: () => findPids('-f', pattern) };
+    this.server = new RealServer({ address: { host: '127.0.0.1', port }, configurationFile, launcher });
     this.#settings = [
       `cd ${folder}; PATH=${shellQuote(join(java, '..'))}:$PATH`,
       `CONF=${folder}/zoo.cfg COPY=${folder}/copies FSTAB=${folder}/fstab JARS=${shellQuote(isDebian ? debianJar : jars)}`,
@@ -116,10 +131,8 @@ stop) kill ${id === 2 ? '' : '-9 '}$(${findPid}) 2>/dev/null || { echo 'No serve
     return output;
   }
 
-  async mode(): Promise<string | undefined> {
-    const { output } = await this.run(`zkr_srvr 127.0.0.1 ${this.port}`);
-    this.transcript.pop();
-    return modeIn(output);
+  mode(): Promise<string | undefined> {
+    return this.server.mode();
   }
 
   start(): Promise<string> {
@@ -127,7 +140,10 @@ stop) kill ${id === 2 ? '' : '-9 '}$(${findPid}) 2>/dev/null || { echo 'No serve
   }
 
   async crash(): Promise<void> {
-    await this.run('kill -9 $(zk_pid); sh manager stop; while zk_pid; do sleep 0.1; done');
+    signalAll([this.server.launcher], 'SIGKILL');
+    // The manager of server 1 would start it again.
+    await this.run('sh manager stop');
+    await endAll([this.server.launcher], 'SIGKILL', 100);
   }
 
   connect() {
@@ -152,19 +168,25 @@ export class Hosts {
   static async install(count: 1 | 3): Promise<Hosts> {
     const ports = await freePorts(9);
     const hosts = new Hosts(temporaryFolder(), ports.slice(0, count));
-    const list = [0, 1, 2].map(
-      (at) => `server.${at + 1}=127.0.0.1:${ports[at + 3]}:${ports[at + 6]};127.0.0.1:${ports[at]}\n`,
+    const list = serverList(
+      [1, 2, 3],
+      (id) => `127.0.0.1:${ports[id + 2]}:${ports[id + 5]};127.0.0.1:${ports[id - 1]}`,
     );
     onTestFinished(async () => void (await Promise.all(hosts.all.map((host) => host.crash()))));
     for (const [at, host] of hosts.all.entries()) {
       const { folder, port } = host;
-      const timing = 'tickTime=1000\ninitLimit=60\nsyncLimit=30\npreAllocSize=64\nadmin.enableServer=false\n';
-      const own =
-        count === 1
-          ? `clientPort=${port}\nclientPortAddress=127.0.0.1`
-          : `dynamicConfigFile=${folder}/servers`;
-      writeFileSync(join(folder, 'servers'), list.join(''));
-      writeFileSync(join(folder, 'zoo.cfg'), `${timing}dataDir=${folder}/data\n${own}\n`);
+      writeFileSync(join(folder, 'servers'), formatSettings(list));
+      host.server.configure({
+        tickTime: 1_000,
+        initLimit: 60,
+        syncLimit: 30,
+        preAllocSize: 64,
+        'admin.enableServer': 'false',
+        dataDir: `${folder}/data`,
+        ...(count === 1
+          ? { clientPort: port, clientPortAddress: '127.0.0.1' }
+          : { dynamicConfigFile: `${folder}/servers` }),
+      });
       await host.must(`${count === 1 ? 'mkdir data' : layouts[at]}; chmod 755 ..`);
     }
     await hosts.serve(...hosts.all);
@@ -180,11 +202,11 @@ export class Hosts {
 
   async serve(...hosts: readonly Host[]): Promise<void> {
     for (const host of hosts) await host.start();
-    for (const host of hosts) await expect.poll(() => host.mode(), patience).toBeDefined();
+    await untilServing(hosts.map(({ server }) => server));
   }
 
   async write(host: Host): Promise<void> {
-    await expect.poll(() => host.mode(), patience).toBeDefined();
+    await untilServing([host.server]);
     const client = host.connect();
     for (let count = 0; count < 10; count += 1) {
       const path = `/order-${this.acknowledged.length}`;

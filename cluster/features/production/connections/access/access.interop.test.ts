@@ -8,12 +8,8 @@ import { Scope } from '#base/scope.ts';
 import { inEnglish } from '#base/testing/in-english.ts';
 import { createZkClient } from '#client/client.ts';
 import { sendFourLetterWord } from '#client/four-letter-word.ts';
-import {
-  type ApacheEnsemble,
-  findApache,
-  fourLetterWord,
-  startApacheEnsemble,
-} from '#client/testing/apache.ts';
+import { type ApacheEnsemble, findApache, startApacheEnsemble } from '#client/testing/apache.ts';
+import { fourLetterWord } from '#client/testing/real-server.ts';
 import { selectedRelease } from '#client/testing/selected-release.ts';
 import { freePorts } from '#control/supervisor/testing/free-ports.ts';
 import { runAdminCommand } from '#features/production/remote/monitoring/admin-server.ts';

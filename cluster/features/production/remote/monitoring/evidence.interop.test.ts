@@ -2,13 +2,9 @@
 import { rmSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { createZkClient } from '#client/client.ts';
-import {
-  type ApacheOptions,
-  findApache,
-  fourLetterWord,
-  prepareApacheEnsemble,
-} from '#client/testing/apache.ts';
+import { type ApacheOptions, findApache, prepareApacheEnsemble } from '#client/testing/apache.ts';
 import { expectSuccess } from '#client/testing/outcomes.ts';
+import { fourLetterWord } from '#client/testing/real-server.ts';
 import { selectedRelease } from '#client/testing/selected-release.ts';
 import { RemoteEnsemble } from '../remote-ensemble.ts';
 import { testConnection } from '../testing/word-server.ts';

@@ -4,13 +4,9 @@ import { join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { childPathOf } from '#base/path.ts';
 import { createPart, createZkClient, openAcl, type ZkClient } from '#client/client.ts';
-import {
-  type ApacheOptions,
-  type ApacheServer,
-  fourLetterWord,
-  prepareApacheEnsemble,
-} from '#client/testing/apache.ts';
+import { type ApacheOptions, type ApacheServer, prepareApacheEnsemble } from '#client/testing/apache.ts';
 import { expectSuccess, text } from '#client/testing/outcomes.ts';
+import { fourLetterWord } from '#client/testing/real-server.ts';
 import {
   type Files,
   type FlatTree,

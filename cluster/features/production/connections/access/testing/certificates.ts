@@ -4,7 +4,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { quickStartFlags } from '#client/testing/apache.ts';
+import { quickStartFlags } from '#client/testing/real-server.ts';
 
 export const hasCertificateTools = ['openssl', 'keytool'].every(
   (tool) => spawnSync('which', [tool]).status === 0,
