@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { getHeapStatistics } from 'node:v8';
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import { MalformedInput } from '#base/bytes.ts';
 import { durationText } from '#base/duration-text.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { InputTooLarge } from '#base/text-format.ts';
@@ -182,7 +183,12 @@ function readText(file: string, bytesMax: number): Result<string, CliFailure> {
     return ok(readTextFile(file === '-' ? 0 : file, bytesMax));
   } catch (failure) {
     if (failure instanceof InputTooLarge) throw new LimitReached(`${failure.message}. Raise --max-size`);
-    return fail(fileFailure(`${file} cannot be read: ${errorText(failure)}.`));
+    const unread = fileFailure(`${file} cannot be read: ${errorText(failure)}.`);
+    return fail(
+      failure instanceof MalformedInput
+        ? { ...unread, todo: 'Correct the file, or use another copy.' }
+        : unread,
+    );
   }
 }
 
