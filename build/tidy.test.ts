@@ -1,5 +1,6 @@
 // Enforces the code conventions in CONTRIBUTING.md.
 // @module-tag slow-file
+import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -93,4 +94,21 @@ it('has the same message keys in English and Chinese', () => {
     expect(existsSync(chinese), `${chinese} exists`).toBe(true);
     expect(messageKeys(chinese)).toEqual(messageKeys(join(folder, name)));
   }
+});
+
+it('has the distinctive names of earlier versions only in the migrations and in Upgrading', () => {
+  const page = 'docs/reference/upgrading.md';
+  const read = (path: string) => readFileSync(join(repositoryRoot, path), 'utf8');
+  const rows = /## Renamed and removed.*?(?=\n## )/s.exec(read(page))?.[0].split('\n') ?? [];
+  const column = (index: number) =>
+    rows.flatMap((row) => row.split('|')[index]?.match(/(?<=`)[a-z]+(?:[A-Z]|\.[a-z])\w+(?=`)/g) ?? []);
+  // `isOver` is also an ordinary name of a variable.
+  const names = column(2).filter((name) => !column(3).includes(name) && name !== 'isOver');
+  expect(names.length).toBeGreaterThan(50);
+  const paths = ['.', `:!${page}`, ':!cluster/migrations', `:!${thisFile}`];
+  const search = ['grep', '-nIwF', ...names.flatMap((name) => ['-e', name]), '--', ...paths];
+  expect(spawnSync('git', search, { cwd: repositoryRoot, encoding: 'utf8' })).toMatchObject({
+    status: 1,
+    stdout: '',
+  });
 });

@@ -1,6 +1,7 @@
 /** The formats of a drill file. Format 1 has no number, and accepts each name in two spellings. */
+
+import * as old from './former-names.ts';
 import type { StoredKind } from './migrate.ts';
-import * as old from './old-names.ts';
 import { type Names, renamed, renamer } from './rename.ts';
 
 const probes: Names = {
@@ -23,7 +24,7 @@ const resultFields: Names = {
   words: 'lastOutput',
 };
 
-/** Only a name that a step has saved is a variable, so the text `$price.words` of a znode stays. */
+/** Only the variables that a step has saved have fields. */
 function inSavedResults(file: unknown): (text: string) => string {
   const saved = new Set([...JSON.stringify(file ?? null).matchAll(/"as":"(\w+)"/g)].map(([, name]) => name));
   return (text) =>

@@ -1,6 +1,7 @@
 /** Gives the JSON that versions up to 0.10.0 stored the names of the manual. */
+
+import * as old from './former-names.ts';
 import { presentMessageKey } from './message-keys.ts';
-import * as old from './old-names.ts';
 import { renamer } from './rename.ts';
 
 export const withPresentNames = renamer({

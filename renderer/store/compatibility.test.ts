@@ -1,9 +1,11 @@
 /** The console links and preferences of the released versions still work. */
+
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { lessonNames } from '#drills/course/lessons.ts';
+import { isAnnounced } from '#verify/e2e/testing/announced-changes.ts';
 import { readList, unpackHome } from '#verify/e2e/testing/released-home.ts';
 import { parsePlaces } from './places.ts';
 import { parsePreferences } from './preferences.ts';
@@ -18,15 +20,16 @@ describe.each(['5648160c', '1cc8c8a0', '995096af', '55281a1b', '943dcd8e'] as co
 
     it('keeps every route with its parameters', () => {
       const released = readList(home, 'console-routes.txt');
-      expect(released.map((hash) => routeHash(parseRoute(hash)))).toEqual(released);
+      const isKept = (hash: string) => routeHash(parseRoute(hash)) === hash;
+      expect(released.filter((hash) => !isAnnounced(hash, isKept))).toEqual([]);
     });
 
     it('reads every setting, shortcut, favourite and recent znode', () => {
       const { settings, favourites, recent } = JSON.parse(
         readFileSync(join(home, 'preferences.json'), 'utf8'),
       );
-      // The drill panel opens for every drill, so its stored state has no effect.
-      const { drillOpen: _, ...effective } = settings;
+      // These settings have no effect.
+      const { drillOpen: _drill, timelineOpen: _timeline, tourSeen: _tour, ...effective } = settings;
       expect(parsePreferences(settings)).toMatchObject(effective);
       expect(parsePlaces({ favourites: favourites.drills, recent: recent.drills })).toEqual({
         favourites: [{ path: '/config', name: 'Configuration' }],

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { repositoryRoot } from '#build/make.js';
 import { MusterHome } from './testing/muster-process.ts';
-import { expectRestorableBackup, expectStoredTree } from './testing/released-ensemble.ts';
+import { expectFaultsUndone, expectRestorableBackup, expectStoredTree } from './testing/released-ensemble.ts';
 import { unpackHome } from './testing/released-home.ts';
 import { isZooKeeperMissing } from './testing/zookeeper-ensemble.ts';
 
@@ -30,4 +30,14 @@ describe.skipIf(isZooKeeperMissing)('the ZooKeeper engine', () => {
       // Version 1cc8c8a0 was killed while a fault limited this heap to 64 MiB. Its fault journal has the undo.
       expect(read('java.env')).toContain('-Xmx512m');
     });
+
+  it('undoes the faults that version be890282 left in the files and the configuration', async () => {
+    const home = new MusterHome({ program: join(repositoryRoot, 'dist/node/muster.js') });
+    onTestFinished(() => home.cleanUp());
+    unpackHome('be890282', home.folder);
+    await home.up('--engine', 'zookeeper');
+    await expectFaultsUndone(home, 'data-zookeeper', 3);
+    const configuration = readFileSync(join(home.folder, 'data-zookeeper/members/3/conf/zoo.cfg'), 'utf8');
+    expect(configuration).not.toMatch(/^initLimit=2$/m);
+  });
 });

@@ -1,4 +1,5 @@
-/** Everything that a released version stored or offered still works. See `testing/released-home.ts` for the fixtures. */
+/** Everything that a released version stored still opens, and what it offered works unless Upgrading announces a change. See `testing/released-home.ts` for the fixtures. */
+
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,22 +10,29 @@ import { repositoryRoot } from '#build/make.js';
 import { Incident } from '#features/production/outage/incident/incident-folder.ts';
 import { unfinishedRestart } from '#features/production/outage/incident/restart/restart-incident.ts';
 import { SeenInputs } from '#features/production/outage/incident/restart/seen-inputs.ts';
+import { isAnnounced, isNewName, lostValues } from './testing/announced-changes.ts';
 import { consoleAddress, openConsole } from './testing/instance-console.ts';
 import type { StartedInstance } from './testing/muster-process.ts';
 import { jsonFields, programFlags, publicSurface } from './testing/public-surface.ts';
 import {
+  expectFaultsUndone,
   expectRestorableBackup,
   expectStoredTree,
   ReleasedHome,
   readText,
 } from './testing/released-ensemble.ts';
 import { type Release, readList, unpackHome } from './testing/released-home.ts';
+import { readRecording, withStates } from './testing/released-recording.ts';
 
 const programs = join(repositoryRoot, 'dist/node');
 const currentFlags = programFlags(programs);
 const currentSurface = new Set(await publicSurface());
 const createHome = () => new ReleasedHome({ program: join(programs, 'muster.js') });
 const readJson = (...path: readonly string[]) => JSON.parse(readFileSync(join(...path), 'utf8'));
+function readIncidentState(...folder: readonly string[]) {
+  const { version: _format, ...state } = readJson(...folder, 'incident.json');
+  return state;
+}
 
 const releases = [
   {
@@ -115,6 +123,14 @@ const releases = [
     formula: 6,
     score: /100 \/ 100/,
   },
+  {
+    release: 'be890282',
+    backup: '2027-01-08T124005.145Z-200000006.gz',
+    drillFile: 'drills/own/mine.yaml',
+    run: 'D12-mccnql',
+    formula: 7,
+    score: /100 \/ 100/,
+  },
 ] as const;
 
 /** All tests of a release share one Raft ensemble. */
@@ -130,6 +146,7 @@ const homes = {
   '51c3623f': createHome(),
   '07f928d6': createHome(),
   d1587baa: createHome(),
+  be890282: createHome(),
 };
 const instances = {} as Record<Release, StartedInstance>;
 
@@ -190,7 +207,9 @@ forReleases(
       const request = { headers: { authorization: `Bearer ${token}` }, signal: AbortSignal.timeout(20_000) };
       expect(await (await fetch(url, request)).text()).toContain('<html');
       const response = await fetch(`${url}preferences`, request);
-      expect(await response.json()).toMatchObject({ settings, favourites, recent });
+      // These versions stored their default choice of charts, which now follows the cluster.
+      const metrics = { ...settings.metrics, hidden: null };
+      expect(await response.json()).toMatchObject({ settings: { ...settings, metrics }, favourites, recent });
     });
 
     it('keeps every route of the admin port', async () => {
@@ -206,7 +225,9 @@ forReleases(
     });
 
     it('keeps every flag of the programs that npm scripts run', () => {
-      expect(readList(folder, 'flags.txt').filter((flag) => !currentFlags.includes(flag))).toEqual([]);
+      expect(
+        readList(folder, 'flags.txt').filter((flag) => !isAnnounced(flag, (it) => currentFlags.includes(it))),
+      ).toEqual([]);
     });
   },
 );
@@ -280,14 +301,14 @@ forReleases(
       });
       expect(
         await client.command('incident.diagnosis', { id: incident, collection: 'evidence-1', revision: 1 }),
-      ).toMatchObject({ value: { causes: [{ cause: 'damagedLog', member: 1 }] } });
+      ).toMatchObject({ value: { causes: [{ cause: 'corruptLog', member: 1 }] } });
     });
 
     it('finds that incident for the next recovery, with the copies to verify against', () => {
       const folder = join(home.folder, 'incidents', incident);
       expect(Incident.find(join(home.folder, 'incidents'), hosts)).toMatchObject({
         value: {
-          state: readJson(folder, 'incident.json'),
+          state: readIncidentState(folder),
           earlierPaths: [1, 2, 3].map((id) => join(folder, `evidence-1/local-${id}`)),
         },
       });
@@ -311,7 +332,7 @@ forRelease('943dcd8e', () => {
   it('continues that restart with the server that it has left stopped', () => {
     const restart = unfinishedRestart(folder, hosts);
     expect(restart.id).toBe(id);
-    expect(restart.state).toMatchObject(readJson(folder, id, 'incident.json'));
+    expect(restart.state).toMatchObject(readIncidentState(folder, id));
     expect(restart.state.restart).toMatchObject({ done: ['local-1'], current: { name: 'local-3' } });
   });
 });
@@ -344,7 +365,7 @@ forRelease('6eb4712a', () => {
       value: { state: 'open', origin: 'own', sources: hosts, progress: { revision, plan } },
     });
     expect(Incident.find(join(home.folder, 'incidents'), hosts)).toMatchObject({
-      value: { state: readJson(home.folder, 'incidents', id, 'incident.json') },
+      value: { state: readIncidentState(home.folder, 'incidents', id) },
     });
   });
 });
@@ -426,11 +447,12 @@ forReleases(
     { release: '51c3623f' },
     { release: '07f928d6' },
     { release: 'd1587baa' },
+    { release: 'be890282' },
   ] as const,
   ({ release }) => {
     it('keeps every flag of the programs that npm scripts run', () => {
       const released = readList(homes[release].folder, 'flags.txt');
-      expect(released.filter((flag) => !currentFlags.includes(flag))).toEqual([]);
+      expect(released.filter((flag) => !isAnnounced(flag, (it) => currentFlags.includes(it)))).toEqual([]);
     });
   },
 );
@@ -479,13 +501,54 @@ forRelease('d1587baa', () => {
     await home.run(['runbook', 'zookeeper-routine', '--script', join(folder, 'routine.sh')]);
     // These are the printed settings, adapted as an operator would.
     const settings = `CONF=$PWD/zoo.cfg HOST=127.0.0.1 PORT=1 COPY=$PWD JARS=$PWD/zookeeper.jar
-      zk_text() { cat server.log; }; zk_pid() { return 1; }; zk_stop() { :; }; zk_start() { :; }`;
+      zk_text() { cat server.log; }; zk_pid() { return 1; }`;
     const script = `${settings}\n. ./routine.sh && declare -F ${functions.join(' ')} && zk_conf && zk_log`;
     const { status, stdout, stderr } = spawnSync('bash', ['-c', script], { cwd: folder, encoding: 'utf8' });
     expect([status, stdout], stderr).toEqual([
       0,
       expect.stringMatching(/myid:2.*server\.2=zk-2.*A warning/s),
     ]);
+  });
+});
+
+forRelease('be890282', () => {
+  const home = homes.be890282;
+
+  it('undoes an active fault of every kind, and keeps the policies and the settings', async () => {
+    const client = await openConsole(instances.be890282);
+    expect(readJson(home.folder, 'data/ensemble.json').members).toHaveLength(7);
+    await expectFaultsUndone(home, 'data', 7);
+    const ensemble = await client.command('ensemble.read', {});
+    expect(ensemble).toMatchObject({ value: { settings: { clients: { connectionsPerAddressMax: 60 } } } });
+    const policies = ensemble.ok ? ensemble.value.autopilot.policies : [];
+    expect(policies.flatMap(({ policy, on }) => (on ? policy : []))).toEqual([
+      'drainSlowDisk',
+      'replaceDiverged',
+    ]);
+  });
+
+  it('undoes the faults of a Paxos ensemble, including an invalid and a removed member', async () => {
+    const paxos = createHome();
+    onTestFinished(() => paxos.cleanUp());
+    unpackHome('be890282', paxos.folder);
+    await paxos.up('--engine', 'paxos');
+    await expectFaultsUndone(paxos, 'data-paxos', 3);
+  });
+
+  it('opens a drill file in each spelling, and lists the new names of the older one', async () => {
+    const validate = (name: string) =>
+      home.json('drill', 'validate', join(home.folder, `drills/own/${name}.yaml`));
+    expect(await validate('manual-names')).toMatchObject({ renamed: [] });
+    expect((await validate('older-names'))['renamed']).toHaveLength(40);
+  });
+
+  it('opens the incident of the sample outage whole', async () => {
+    const id = '20270108T124238.089Z-GlnYyW';
+    const client = await openConsole(instances.be890282);
+    const stored = (name: string) => readJson(home.folder, 'incidents', id, name);
+    expect(lostValues(stored('progress.json'), await client.command('incident.read', { id }))).toEqual([]);
+    const diagnosis = await client.command('incident.diagnosis', { id, collection: 'files', revision: 1 });
+    expect(lostValues(stored('results/files.json'), diagnosis)).toEqual([]);
   });
 });
 
@@ -519,9 +582,9 @@ forReleases([{ release: '07f928d6' }, { release: 'd1587baa' }] as const, ({ rele
 
 const printedOutputs: readonly [Release, string, string[]][] = [
   ['1cc8c8a0', 'du', []],
-  ['1cc8c8a0', 'doctor', ['--from', pathIn('1cc8c8a0', 'outage.tar.gz')]],
+  ['1cc8c8a0', 'doctor', [pathIn('1cc8c8a0', 'outage.tar.gz')]],
   ['995096af', 'du', []],
-  ['995096af', 'doctor', ['--from', pathIn('995096af', 'outage.tar.gz')]],
+  ['995096af', 'doctor', [pathIn('995096af', 'outage.tar.gz')]],
   ['995096af', 'diagnose', [evidence]],
   ['995096af', 'recover', ['--from', evidence, '--out', pathIn('995096af', 'recovered-again')]],
   ['55281a1b', 'du', []],
@@ -534,7 +597,11 @@ for (const [release, name, args] of printedOutputs)
   forRelease(release, () => {
     it(`keeps the JSON fields of ${name}`, async () => {
       const current = jsonFields(
-        JSON.parse(String((await homes[release].run([name, '--json', ...args])).stdout)),
+        JSON.parse(
+          String(
+            (await homes[release].run([name === 'doctor' ? 'diagnose' : name, '--json', ...args])).stdout,
+          ),
+        ),
       );
       const released = jsonFields(readJson(pathIn(release, `output/${name}.json`)));
       expect(released.filter((field) => !current.includes(field))).toEqual([]);
@@ -563,13 +630,19 @@ forReleases(releases, ({ release, backup, drillFile, run, formula, score }) => {
 
   it('keeps every command, flag, field and enum value, and requires no new input', async () => {
     const released = new Set(readList(folder, 'surface.txt'));
+    const isOffered = (line: string) =>
+      [line, line.replace('muster doctor --', 'muster diagnose --')].some((it) => currentSurface.has(it)) ||
+      line === 'muster doctor --from';
     const requiringInput = (line: string) => /^(\S+ input\S*) requires /.exec(line)?.[1];
     expect(
-      [...released].filter((line) => !currentSurface.has(line) && requiringInput(line) === undefined),
+      [...released].filter((line) => requiringInput(line) === undefined && !isAnnounced(line, isOffered)),
     ).toEqual([]);
     expect(
       [...currentSurface].filter(
-        (line) => !released.has(line) && released.has(`${requiringInput(line)}: object`),
+        (line) =>
+          !released.has(line) &&
+          !isNewName(line.replace(/.* /, '')) &&
+          released.has(`${requiringInput(line)}: object`),
       ),
     ).toEqual([]);
   });
@@ -594,20 +667,27 @@ forReleases(releases, ({ release, backup, drillFile, run, formula, score }) => {
     expect(JSON.stringify(shown)).toContain('"id":"my-drill"');
   });
 
-  it('opens the drill history, with its report and recording', async () => {
-    const { i18n: _keys, ...report } = readJson(folder, 'drills/history', run, 'report.json');
-    expect(await home.json('drill', 'history')).toMatchObject({ runs: [{ run, total: 100, formula }] });
-    expect(String((await home.run(['drill', 'report', '--format', 'md'])).stdout)).toMatch(score);
+  it('lists the run with its score', async () => {
+    expect(await home.json('drill', 'history')).toMatchObject({
+      runs: expect.arrayContaining([expect.objectContaining({ run, total: 100, formula })]),
+    });
+    expect(String((await home.run(['drill', 'report', run, '--format', 'md'])).stdout)).toMatch(score);
+  });
+
+  it('opens every report and recording whole', async () => {
     const client = await openConsole(instances[release]);
-    const shown = JSON.parse(JSON.stringify(await client.command('drill.report', { run })));
-    expect(shown).toMatchObject({ value: report });
-    const recording = await client.command('recording.show', { run });
-    const parts = recording.ok && recording.value.kind === 'recorded' ? recording.value.outline.parts : [];
-    expect(parts).not.toEqual([]);
-    for (const { part } of parts)
-      expect(await client.command('recording.read', { run, part })).toMatchObject({
-        value: { kind: 'recorded' },
-      });
+    for (const name of readdirSync(join(folder, 'drills/history'))) {
+      const report = await client.command('drill.report', { run: name });
+      expect(lostValues(readJson(folder, 'drills/history', name, 'report.json'), report)).toEqual([]);
+      const { outline, parts } = readRecording(join(folder, 'drills/history', name, 'recording.bin'));
+      expect(lostValues(outline, await client.command('recording.show', { run: name }))).toEqual([]);
+      expect(parts).not.toEqual([]);
+      for (const stored of parts) {
+        const read = await client.command('recording.read', { run: name, part: stored.part });
+        const opened = read.ok && read.value.kind === 'recorded' ? read.value.part : null;
+        expect(lostValues(withStates(stored), opened && withStates(opened))).toEqual([]);
+      }
+    }
   });
 });
 

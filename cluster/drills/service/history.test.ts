@@ -106,7 +106,7 @@ it('translates the verdict of a stored report and keeps its JSON fields as strin
 it('keeps the score of a stored run of formula 4, which has no end state', () => {
   mkdirSync(join(folder, 'r1'));
   copyFileSync(
-    new URL('../testing/formula-4-report.json', import.meta.url),
+    new URL('../../migrations/testing/formula-4-report.json', import.meta.url),
     join(folder, 'r1', 'report.json'),
   );
   const history = new DrillHistory(folder);
@@ -118,7 +118,7 @@ it('keeps the score of a stored run of formula 4, which has no end state', () =>
 it('keeps the score of a stored run of formula 5, and does not claim that it survived a restart', () => {
   mkdirSync(join(folder, 'r1'));
   copyFileSync(
-    new URL('../testing/formula-5-report.json', import.meta.url),
+    new URL('../../migrations/testing/formula-5-report.json', import.meta.url),
     join(folder, 'r1', 'report.json'),
   );
   const history = new DrillHistory(folder);
@@ -132,7 +132,7 @@ it('keeps the score of a stored run of formula 5, and does not claim that it sur
 it('keeps the score and the advice of a stored run of formula 6, which names no decisive step', () => {
   mkdirSync(join(folder, 'r1'));
   copyFileSync(
-    new URL('../testing/formula-6-report.json', import.meta.url),
+    new URL('../../migrations/testing/formula-6-report.json', import.meta.url),
     join(folder, 'r1', 'report.json'),
   );
   const history = new DrillHistory(folder);

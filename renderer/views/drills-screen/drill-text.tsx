@@ -15,7 +15,7 @@ const commandScreens: readonly {
   readonly label: LabelKey;
 }[] = [
   {
-    command: /^muster (doctor|recover|rebuild|rebuild|wal|directory|repair)\b/,
+    command: /^muster (doctor|recover|rebuild|wal|directory|fault repair)\b/,
     screen: 'recovery',
     label: 'nav.recovery',
   },

@@ -1,4 +1,7 @@
 /** Checks for an ensemble that runs on the data folder of a released version. */
+
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { openConsole } from './instance-console.ts';
 import { MusterHome, type ProcessResult, type StartedInstance } from './muster-process.ts';
@@ -39,4 +42,21 @@ export async function expectStoredTree(home: MusterHome, instance: StartedInstan
   expect(await home.json('create', '--sequential', '/config/job-')).toMatchObject({
     path: '/config/job-0000000002',
   });
+}
+
+/** The journal is gone without having been archived, and all members serve the tree. */
+export async function expectFaultsUndone(
+  home: MusterHome,
+  dataFolder: string,
+  members: number,
+): Promise<void> {
+  await expect
+    .poll(async () => (await home.json('status'))['ensemble'], { timeout: 60_000 })
+    .toMatchObject({ health: { level: 'healthy', total: members, working: members } });
+  const folder = join(home.folder, dataFolder);
+  // The znodes of a load are deleted once the ensemble serves.
+  await expect.poll(() => readdirSync(folder)).not.toContain('faults');
+  const archived = existsSync(join(folder, 'archive')) ? readdirSync(join(folder, 'archive')) : [];
+  expect(archived.filter((name) => name.includes('faults'))).toEqual([]);
+  expect(await readText(home, '/config')).toBe('second');
 }

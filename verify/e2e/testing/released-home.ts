@@ -1,7 +1,7 @@
 /**
  * Unpacks the home folders that released versions wrote. Never regenerate these fixtures. Besides stored data, they
  * list what the version offered: `surface.txt`, `scripts.txt`, and since 5648160c `flags.txt` and `*-routes.txt`.
- * In 1cc8c8a0 and 995096af, `output` has the JSON of `du` and of `doctor --from outage.tar.gz`.
+ * In 1cc8c8a0 and 995096af, `output` has the JSON of `du` and of the diagnosis of `outage.tar.gz`.
  * In 995096af, `evidence` has the archives of `muster collect` from a stale, a blank and a current server,
  * `recovered` has the result of `recover --from evidence`, and `output` has the JSON of that and of `diagnose`.
  * In 55281a1b, the connection `shop` has hosts, a backup, and an incident that was interrupted while it started a
@@ -18,6 +18,8 @@
  * client and the arguments with which `muster test` ran there, and `output` has the JSON and the JUnit file of that run.
  * Version 0.9.0 did the same with its new options of `muster test`. `routine.txt` and `rare-repairs.txt` are its pages
  * of shell functions.
+ * Version 0.10.0 was killed on each engine, with two autopilot policies and an active fault of every kind. Its home has
+ * four drill runs, the incident of the sample outage, and one drill file in each of its two spellings.
  * The ZooKeeper servers' `bin` folders and process logs are omitted, because they describe the machine.
  */
 import { execFileSync } from 'node:child_process';
@@ -35,7 +37,8 @@ export type Release =
   | 'f26603d9'
   | '51c3623f'
   | '07f928d6'
-  | 'd1587baa';
+  | 'd1587baa'
+  | 'be890282';
 
 export function unpackHome(release: Release, folder: string): void {
   const input = readFileSync(join(import.meta.dirname, `home-${release}.tar.gz`));
