@@ -39,6 +39,7 @@ success:
   - { probe: <findings|reasons>, tolerance: { excludes: <clockSkew|clockOff> } }
   - { probe: events, with: { kind: <rebuildFinished|refoundingFinished> }, tolerance: 1 }
   - { probe: faults, with: { kind: <tornWrite|tearTail> }, tolerance: 0 }
+  - { probe: autopilot, with: { policy: <replaceDiverged|mendDiverged> }, tolerance: <idle|quiet> }
 operators:
   <extraActions|spareChanges>: 1
   reference:
@@ -49,7 +50,7 @@ operators:
 autopilot: { policies: [<drainSlowDisk|leaveSickDisk>], outcome: <resolves|solves> }
 overrides:
   raft:
-    steadyState: [{ probe: autopilot, with: { policy: <replaceDiverged|mendDiverged> }, tolerance: <idle|quiet> }]
+    decoys: [{ fault: { kind: <oneWayPartition|cutOneWay> }, target: $two, <duration|lasts>: 1s }]
 `;
 const twoSpellings = /<([\w.]+)\|([\w.]+)>/g;
 const [present, old] = ['$1', '$2'].map((name) => template.replaceAll(twoSpellings, name)) as [

@@ -4,6 +4,7 @@ import { type Names, renamed } from './rename.ts';
 const areas: Names = { explanation: 'accountCauses', lanes: 'timeline', timeline: 'events' };
 
 const keys: Names = {
+  'timeline.alertResolved': 'events.drillAlertResolved',
   'causes.processEnded': 'causes.processTerminated',
   'causes.plannedWork': 'causes.plannedMaintenance',
   'causes.damagedLog': 'causes.corruptLog',

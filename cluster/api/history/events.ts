@@ -211,7 +211,7 @@ const events = {
       messages.sessionsExpired({ count: Number(sessions ?? 0), client: isDisplayText(client) ? client : '' }),
   },
   drillAlertRaised: { text: () => messages.alertRaised, isPublic: true, isRedundant: true },
-  drillAlertResolved: { text: () => messages.alertResolved, isPublic: true, isRedundant: true },
+  drillAlertResolved: { text: () => messages.drillAlertResolved, isPublic: true, isRedundant: true },
   applicationProcessChanged: {
     text: ({ facts }) =>
       messages.applicationProcess({

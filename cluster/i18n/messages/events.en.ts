@@ -80,7 +80,7 @@ export const eventsMessages = defineMessages('events', {
   autopilotTakeBackup: 'autopilot: taking a backup',
   autopilotVerifyBackup: 'autopilot: verifying the latest backup',
   alertRaised: 'alert raised',
-  alertResolved: 'alert resolved',
+  drillAlertResolved: 'alert resolved',
   internalError: 'internal error in Muster; the members are still running',
   needsOperator: 'operator action needed',
   drillStarted: 'drill started; earlier events and log entries belong to its preparation',

@@ -81,7 +81,7 @@ export const events: Translation<typeof eventsMessages> = {
   autopilotTakeBackup: '自动恢复正在创建备份',
   autopilotVerifyBackup: '自动恢复正在校验最新备份',
   alertRaised: '触发告警',
-  alertResolved: '告警已解除',
+  drillAlertResolved: '告警已解除',
   internalError: 'Muster 内部错误；成员仍在运行',
   needsOperator: '需要人工处理',
   drillStarted: '演练开始；此前的事件和日志属于准备阶段',

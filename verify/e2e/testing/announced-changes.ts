@@ -6,7 +6,7 @@ import { repositoryRoot } from '#build/make.js';
 
 const page = readFileSync(join(repositoryRoot, 'docs/reference/upgrading.md'), 'utf8');
 const namesIn = (cell = '') => [...cell.matchAll(/`([^`]+)`/g)].map(([, name = '']) => name);
-const patternOf = (name: string) => new RegExp(`(?<![\\w-])${escapePattern(name)}(?![\\w-])`);
+const patternOf = (name: string) => new RegExp(`(?<![\\w-])${escapePattern(name)}(?![\\w-])`, 'g');
 
 const changes = (/## Renamed and removed.*?(?=\n## )/s.exec(page)?.[0].split('\n') ?? []).flatMap((row) => {
   const [, , old, present = ''] = row.split('|');
@@ -18,11 +18,10 @@ if (changes.length === 0) throw new Error('upgrading.md has no table of renamed 
 /** Whether the table removes a name in the line, or renames its names to give a line that exists today. */
 export function isAnnounced(line: string, exists: (line: string) => boolean, depth = 3): boolean {
   if (exists(line)) return true;
-  return changes.some(
-    ({ pattern, successors }) =>
-      depth > 0 &&
-      pattern.test(line) &&
-      (successors?.some((name) => isAnnounced(line.replace(pattern, name), exists, depth - 1)) ?? true),
+  const isRenamedAt = (start: number, end: number) => (successor: string) =>
+    depth > 0 && isAnnounced(line.slice(0, start) + successor + line.slice(end), exists, depth - 1);
+  return changes.some(({ name, pattern, successors }) =>
+    [...line.matchAll(pattern)].some(({ index }) => successors?.some(isRenamedAt(index, index + name.length)) ?? true),
   );
 }
 
