@@ -654,7 +654,6 @@ describe('an incident', () => {
       earlier: { '5f0c1d2e3a4b': 'evidence-1/zk-3' },
       confirmed: ['stopped-3fa1c2'],
       givenUp: [{ from: 4_294_967_301, to: 4_294_967_302 }],
-      version: 1,
       sources: ['ssh://zk-1'],
       hosts: ['ssh://zk-1'],
       isClosed: false,
@@ -662,7 +661,7 @@ describe('an incident', () => {
       planned: null,
     };
     const folder = temporaryFolder();
-    writeFileSync(join(folder, 'incident.json'), JSON.stringify(stored));
+    writeFileSync(join(folder, 'incident.json'), JSON.stringify({ version: 1, ...stored }));
     const opened = Incident.read(folder);
     expect(opened.ok && opened.value.state).toMatchObject({ ...stored, restart: null });
   });
