@@ -4,20 +4,17 @@
  */
 import { openingMessages } from '#i18n/messages/opening.en.ts';
 import { repairMessages } from '#i18n/messages/repair.en.ts';
+import { isMapping, type Mapping } from './mapping.ts';
 
-type Stored = Readonly<Record<string, unknown>>;
-
-const isStored = (value: unknown): value is Stored =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-const fieldsOf = (value: unknown): Stored => (isStored(value) ? value : {});
+const fieldsOf = (value: unknown): Mapping => (isMapping(value) ? value : {});
 const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
-const recordsOf = (value: unknown): readonly Stored[] => listOf(value).filter(isStored);
+const recordsOf = (value: unknown): readonly Mapping[] => listOf(value).filter(isMapping);
 
 /** A value that is not a failure of format 1 is returned as it is, for the schema to judge. */
 export function migrateFailure(stored: unknown): unknown {
-  if (!isStored(stored) || !Array.isArray(stored['sentences'])) return stored;
+  if (!isMapping(stored) || !Array.isArray(stored['sentences'])) return stored;
   const { sentences: _sentences, recovery: _recovery, marks: _marks, isOver, account, ...failure } = stored;
-  const { answers: _answers, ...facts } = isStored(account) ? account : factsOfSentences(stored);
+  const { answers: _answers, ...facts } = isMapping(account) ? account : factsOfSentences(stored);
   return {
     ...failure,
     account: {
@@ -30,9 +27,9 @@ export function migrateFailure(stored: unknown): unknown {
 }
 
 /** The first recordings have three sentences, and perhaps the times of the events and the effects on the data. */
-function factsOfSentences(stored: Stored): Stored {
+function factsOfSentences(stored: Mapping): Mapping {
   const [cause = '', service = ''] = listOf(stored['sentences']);
-  const texts: Stored = { cause, election: service, repair: repairMessages.unspecified };
+  const texts: Mapping = { cause, election: service, repair: repairMessages.unspecified };
   const marks = recordsOf(stored['marks']);
   // The end was not recorded, so the last recorded time stands for it.
   const lastAtMs = Math.max(
@@ -53,7 +50,7 @@ function factsOfSentences(stored: Stored): Stored {
   };
 }
 
-function summaryOf(stored: Stored, facts: Stored, isOver: boolean): Stored {
+function summaryOf(stored: Mapping, facts: Mapping, isOver: boolean): Mapping {
   const [headline = '', service = '', clients = ''] = listOf(stored['sentences']);
   const losses = recordsOf(facts['data']).filter(({ kind }) => kind !== 'discarded');
   const lostWrites = losses.flatMap(({ kind, count }) => (kind === 'lost' ? Number(count) : []));
@@ -88,7 +85,7 @@ function summaryOf(stored: Stored, facts: Stored, isOver: boolean): Stored {
   return { opening, notes: listOf(summary.losses).map((text) => ({ text, isLoss: true })), ...summary };
 }
 
-function severityOf({ sessionsLost, writesStopped }: Stored, hasLostData: boolean): string {
+function severityOf({ sessionsLost, writesStopped }: Mapping, hasLostData: boolean): string {
   if (hasLostData) return 'data';
   if (Number(sessionsLost) > 0) return 'session';
   return Number(fieldsOf(writesStopped)['durationMs']) > 0 ? 'writes' : 'degraded';
@@ -96,5 +93,5 @@ function severityOf({ sessionsLost, writesStopped }: Stored, hasLostData: boolea
 
 /** `engine` is that of the report that holds the lanes. */
 export function migrateLanes(stored: unknown, engine: unknown): unknown {
-  return isStored(stored) ? { engine, ...stored } : stored;
+  return isMapping(stored) ? { engine, ...stored } : stored;
 }

@@ -1,14 +1,30 @@
 /** The stored kinds directly in Muster's home, and those of remote clusters. */
-import { changeItems, changeMapping, isMapping, withDefaults } from './mapping.ts';
+import { changeItems, changeMapping, isMapping, type Mapping, withDefaults } from './mapping.ts';
 import type { StoredKind } from './migrate.ts';
 import { withPresentNames } from './stored-names.ts';
 
-export const connectionsKind: StoredKind = { migrations: [] };
 export const windowKind: StoredKind = { migrations: [] };
 export const engineChoiceKind: StoredKind = { migrations: [] };
 export const backupIndexKind: StoredKind = { migrations: [] };
 export const observationKind: StoredKind = { migrations: [withPresentNames] };
 export const gameDayReportKind: StoredKind = { migrations: [withPresentNames] };
+
+/** A user name of format 1 may be `user:password`. */
+function withoutPassword(connection: Mapping): Mapping {
+  const { login } = connection;
+  if (!isMapping(login) || typeof login['user'] !== 'string') return connection;
+  return {
+    ...connection,
+    login: { ...login, user: login['user'].replace(/^:.*/s, '?').replace(/:.*/s, '') },
+  };
+}
+
+export const connectionsKind: StoredKind = {
+  migrations: [
+    (file) =>
+      changeMapping(file, (it) => ({ ...it, connections: changeItems(it['connections'], withoutPassword) })),
+  ],
+};
 
 /** Format 1 is the list alone. */
 export const campaignsKind: StoredKind = {

@@ -97,7 +97,7 @@ export const runEnding = z.object({
   /** `planned`: a dry run. `blocked` needs a decision or access, and `waiting` an action of a person. */
   outcome: z.enum(['verified', 'planned', 'declined', 'blocked', 'waiting', 'failed', 'interrupted']),
   texts: z.array(displayText).readonly(),
-  /** It precedes `texts`. Versions before 0.9 did not save it. */
+  /** It precedes `texts`. */
   report: serviceReport.optional(),
   /** A refused rolling restart can continue without the servers with these ids. */
   without: z.array(z.number()).optional(),

@@ -23,7 +23,7 @@ const diagnosedCause = z.object({
   state: z.enum(['active', 'resolved']),
   /** The id of the affected server; null if it is unknown or if no single server is affected. */
   member: z.number().nullable(),
-  /** The name of that server. Versions before 0.10 did not give it. */
+  /** The name of that server. A stored report may lack it. */
   server: displayText.optional(),
   title: displayText,
   what: displayText,

@@ -56,7 +56,7 @@ export const planStep = z.object({
   ]),
   /** The server that the step concerns. Null for all, for none, or for one without an id. */
   member: z.number().nullable(),
-  /** The name of that server. Versions before 0.10 did not give it. */
+  /** The name of that server. A stored report may lack it. */
   server: displayText.optional(),
   /** Where the command runs: on the operator's computer, on the host or in the container of `member`, or on a client. */
   runOn: z.enum(['local', 'server', 'client']),

@@ -14,6 +14,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { memberFolders, readRecord, saveRecord } from '#control/supervisor/data-folder.ts';
 import { readEnsembleFile } from '#control/supervisor/ensemble-file.ts';
 import { newRecord } from '#control/supervisor/plan.ts';
+import { formerRebuildFolders } from '#migrations/data-folder.ts';
 import { commitRebuild, finishRebuild, rebuildFolders } from './install-rebuild.ts';
 
 let path: string;
@@ -59,4 +60,15 @@ it('resumes an interrupted rebuild and archives the old data', () => {
   const recordFile = archived.find((name) => name.endsWith('-ensemble.json')) ?? '';
   expect(readEnsembleFile(join(path, 'archive', recordFile))).toEqual({ ok: true, value: old });
   expect(finishRebuild(path)).toEqual({ ok: true, value: null });
+});
+
+it('installs a rebuild that is pending in the folder of an earlier version', () => {
+  const record = newRecord({ name: null, members: 3 });
+  commitRebuild(path, record);
+  renameSync(rebuildFolders(path).ready, join(path, formerRebuildFolders.ready));
+  mkdirSync(join(path, formerRebuildFolders.draft));
+
+  expect(finishRebuild(path)).toEqual({ ok: true, value: record });
+  expect(identities()).toEqual(['new', 'new', 'new']);
+  expect(Object.values(formerRebuildFolders).filter((name) => existsSync(join(path, name)))).toEqual([]);
 });

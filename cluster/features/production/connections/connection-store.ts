@@ -15,7 +15,7 @@ import { errorText } from '#i18n/error.ts';
 import { remoteMessages } from '#i18n/messages/remote.en.ts';
 import { connectionsKind } from '#migrations/home.ts';
 import { invalidConnection } from './failures.ts';
-import { pastedPasswordError, withoutSavedPassword } from './pasted-passwords.ts';
+import { pastedPasswordError } from './pasted-passwords.ts';
 
 const connectionsMax = 200;
 /** Enough for the maximum number of connections with the longest settings. */
@@ -67,7 +67,7 @@ export class ConnectionStore {
 
   #read(): Result<readonly ConnectionView[], ApiError> {
     const read = readJson(this.#file, storedFile, () => readTextFile(regularFile(this.#file), fileBytesMax));
-    if (read.ok) return ok(read.value?.connections.map(withoutSavedPassword) ?? []);
+    if (read.ok) return ok(read.value?.connections ?? []);
     // Failing prevents the next save from overwriting the file.
     const { kind, what } = read.error;
     const error = kind === 'io' ? apiFailure('operationFailed', what) : invalidConnection(what);

@@ -42,12 +42,3 @@ export function pastedPasswordError(settings: ConnectionSettings): ApiError | nu
   const error = invalidConnection(accessMessages.pastedPassword({ field }));
   return { ...error, todo: accessMessages.pastedPasswordAdvice };
 }
-
-/** Releases up to 0.4 saved `user:password` as the user. */
-export function withoutSavedPassword<Settings extends ConnectionSettings>(settings: Settings): Settings {
-  const { login } = settings;
-  const [user = ''] = login?.user.split(':') ?? [];
-  return login === null || user === login.user
-    ? settings
-    : { ...settings, login: { ...login, user: user || '?' } };
-}

@@ -134,6 +134,9 @@ describe('a text export', () => {
     await expectRejection(lines.with(2, '{"path":"/a","txt":"x"}')).toThrow(/line 3: .*txt/);
     await expectRejection(lines.with(2, '{"path":')).toThrow('line 3: not JSON');
     await expectRejection(lines.with(2, '{"path":"a"}')).toThrow('line 3: invalid path');
+    await expectRejection(lines.with(0, '{"format":"muster-tree","version":3}')).toThrow(
+      'line 1: a newer version of Muster wrote it in format 3',
+    );
   });
 });
 

@@ -27,18 +27,20 @@ import type { Znode } from '#engine/store/znode.ts';
 import { errorText } from '#i18n/error.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { backupMessages } from '#i18n/messages/backup.en.ts';
+import { serverMessages } from '#i18n/messages/server.en.ts';
 import { ImportedTree } from '#zookeeper-files/format/imported-tree.ts';
 import { formatAcl, parseAcl } from './acl-text.ts';
 
+const newestFormat = 2;
 const versionsMax = 2 ** 31 - 1;
 const version = z.number().int().min(-1).max(versionsMax);
 
 const headerSchema = z.object({
   format: z.literal('muster-tree'),
-  version: z.literal([1, 2]),
+  version: z.int().min(1),
   /** Original path of the exported subtree. */
   path: z.string(),
-  /** What `path` is relative to; empty if it is absolute. Releases up to 0.4 do not write it. */
+  /** What `path` is relative to; empty if it is absolute. Without it, the chroot is unknown. */
   chroot: z.string().optional(),
   ensemble: z.string(),
   zxid: z.string(),
@@ -74,7 +76,7 @@ const trailerSchema = z.strictObject({ end: z.literal(true), znodes: z.number() 
 
 export function encodeBundleHeader(
   content: Pick<Header, 'path' | 'chroot' | 'ensemble' | 'zxid'>,
-  formatVersion: Header['version'] = 1,
+  formatVersion: 1 | 2 = 1,
 ): string {
   return JSON.stringify({ format: 'muster-tree', version: formatVersion, ...content } satisfies Header);
 }
@@ -152,7 +154,7 @@ export class BundleReader {
   }
 
   readLine(text: string, lineNumber: number): void {
-    if (this.#header === null) this.#header = parse(headerSchema, text, lineNumber);
+    if (this.#header === null) this.#header = parseHeader(text, lineNumber);
     else if (this.#isComplete && text.trim() !== '')
       throw lineError(lineNumber, backupMessages.trailingContent);
     else if (/^\s*\{\s*"(end|znodes)"/.test(text)) this.#readTrailer(text, lineNumber);
@@ -263,6 +265,12 @@ function kindOf(owner: Owner): z.infer<typeof znodeSchema>['kind'] {
   const ttlMs = ttlOf(owner);
   if (ttlMs !== null) return { ttlMs };
   return owner === containerOwner ? 'container' : undefined;
+}
+
+function parseHeader(text: string, lineNumber: number): Header {
+  const { version: format } = parse(headerSchema.pick({ version: true }), text, lineNumber);
+  if (format > newestFormat) throw lineError(lineNumber, serverMessages.newerFormat({ format }));
+  return parse(headerSchema, text, lineNumber);
 }
 
 function parse<Value extends object>(schema: z.ZodType<Value>, text: string, lineNumber: number): Value {
