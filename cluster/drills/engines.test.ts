@@ -3,6 +3,7 @@ import { drillFile } from './drill-file.ts';
 import { commonEngine, drillOnEngine } from './engines.ts';
 import { minimalDrillFile, sampleDrill } from './testing/sample.ts';
 import { readDrill } from './validation/read-drill.ts';
+import { resolveLocal } from './variables.ts';
 
 const both = {
   ...minimalDrillFile,
@@ -52,5 +53,18 @@ it('rejects overrides for an unlisted engine, and steps that an engine cannot ru
   ]);
   expect(problemsOf({ ...both, operators: { reference: [{ command: 'change.continue' }] } })).toEqual([
     expect.stringMatching(/^operators\.reference\[0\]: This step cannot run on the zookeeper engine\. /),
+  ]);
+});
+
+it('gives the texts of a drill the noun of ZooKeeper before their variables are inserted', () => {
+  const briefing = { en: 'Member $lost has lost $path.', zh: '成员 $lost 丢失了 $path。' };
+  const drill = drillOnEngine({ ...sampleDrill, title: 'A member', briefing }, 'zookeeper');
+  const variables = new Map<string, unknown>([
+    ['lost', 2],
+    ['path', 'member one'],
+  ]);
+  expect([drill.title, resolveLocal(drill.briefing, variables, null)]).toEqual([
+    'A member',
+    { en: 'Server 2 has lost member one.', zh: '服务器 2 丢失了 member one。' },
   ]);
 });

@@ -1,7 +1,7 @@
 /** Combines catalogue messages with the `{ en, zh }` texts of drill files and reports. */
-import { type LocalText, localText, textIn } from '#api/drills/drills.ts';
+import { type LocalText, textIn } from '#api/drills/drills.ts';
 import type { EngineName } from '#api/engine/engines.ts';
-import { localizeOn, localTextOn } from '#api/engine/member-noun.ts';
+import { localizeOn } from '#api/engine/member-noun.ts';
 import type { ApiError } from '#api/errors.ts';
 import { chineseCatalogue, inChinese } from '#i18n/chinese.ts';
 import type { DisplayText } from '#i18n/message.ts';
@@ -17,28 +17,24 @@ export function localizeIn(language: 'en' | 'zh', engine: EngineName): (text: Di
   return localizeOn(engine, language === 'zh' ? chineseCatalogue : undefined);
 }
 
-/** Builds a message once per language, because an `{ en, zh }` text cannot be a message parameter. */
-export function composeBilingual(
-  build: (translate: (text: LocalText | DisplayText) => string) => DisplayText,
-): LocalText {
-  const render = (language: 'en' | 'zh') =>
-    localize(
-      build((text) => localize(text, language)),
-      language,
-    );
-  return { en: render('en'), zh: render('zh') };
+/** A message in both languages, with the engine's noun for a member. */
+export function localTextOn(
+  engine: EngineName,
+  text: DisplayText,
+): { readonly en: string; readonly zh: string } {
+  return { en: localizeIn('en', engine)(text), zh: localizeIn('zh', engine)(text) };
 }
 
-/** Gives every `{ en, zh }` text in a report the engine's noun for a member. */
-export function withTextsOn<Value>(engine: EngineName, value: Value): Value {
-  const visit = (part: unknown): unknown => {
-    if (Array.isArray(part)) return part.map(visit);
-    if (typeof part !== 'object' || part === null || part.constructor !== Object) return part;
-    const text = 'en' in part ? localText.safeParse(part).data : undefined;
-    if (text !== undefined) return localTextOn(engine, text);
-    return Object.fromEntries(Object.entries(part).map(([name, field]) => [name, visit(field)]));
+/** Builds a message once per language, because an `{ en, zh }` text cannot be a message parameter. */
+export function composeOn(
+  engine: EngineName,
+  build: (translate: (text: LocalText | DisplayText) => string) => DisplayText,
+): LocalText {
+  const render = (language: 'en' | 'zh') => {
+    const word = localizeIn(language, engine);
+    return word(build((text) => (text instanceof LocalizedMessage ? word(text) : textIn(text, language))));
   };
-  return visit(value) as Value;
+  return { en: render('en'), zh: render('zh') };
 }
 
 export function apiErrorText({ what, meaning }: ApiError): DisplayText {

@@ -3,12 +3,12 @@
 import { type LocalText, textIn } from '#api/drills/drills.ts';
 import { isFaultSupported } from '#api/faults/catalogue.ts';
 import type { FaultKind } from '#api/faults/faults.ts';
-import { bilingual } from '#i18n/chinese.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
 import { hasPosixShell } from './course/taught-commands.ts';
 import type { Drill } from './drill-file.ts';
 import { deleteLogsCommand } from './drill-steps.ts';
+import { localTextOn } from './localize.ts';
 
 /** Null if the drill can run on this `process.platform`. */
 export function unavailableReason(drill: Drill, platform: string): DisplayText | null {
@@ -52,7 +52,7 @@ export function withTypableSteps(drill: Drill, platform: string): Drill {
       ...hints.slice(0, -1).filter(isTypable).slice(-1),
       ...accepted.filter(isTypable).slice(0, 1),
     ];
-    return [bilingual(drillMessages.hintWithoutShell), ...steps];
+    return [localTextOn(drill.engines[0], drillMessages.hintWithoutShell), ...steps];
   };
   const stepsOf = (steps: Drill['walkthrough']) =>
     steps.every(({ run = '' }) => isTypable(run)) ? steps : [];

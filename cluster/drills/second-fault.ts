@@ -1,10 +1,11 @@
 /** Adds a second, independent fault to an incident, and its repair to the scripts that must pass. */
+
 import { fault } from '#api/faults/faults.ts';
 import type { SeededRandom } from '#base/seeded-random.ts';
-import { bilingual } from '#i18n/chinese.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
 import type { Drill } from './drill-file.ts';
 import { type ScriptStep, scriptStep } from './drill-steps.ts';
+import { localTextOn } from './localize.ts';
 
 const partition = (member: string, isZooKeeper: boolean) => ({
   name: drillMessages.secondPartition({ member }),
@@ -53,11 +54,20 @@ export function withSecondFault(drill: Drill, random: SeededRandom): Drill {
     ...drill,
     method: [
       ...method,
-      { name: bilingual(second.name), after: '0s', probability: 1, fault: fault.parse(second.fault), target },
+      {
+        name: localTextOn(drill.engines[0], second.name),
+        after: '0s',
+        probability: 1,
+        fault: fault.parse(second.fault),
+        target,
+      },
     ],
     // The second fault's evidence is listed first, because the debrief treats the last item as decisive by default.
     evidence: [
-      { log: { member: target, contains: second.logLine }, text: bilingual(second.evidence) },
+      {
+        log: { member: target, contains: second.logLine },
+        text: localTextOn(drill.engines[0], second.evidence),
+      },
       ...drill.evidence,
     ],
     diagnosis: {

@@ -4,6 +4,7 @@ import { commands } from '#api/commands.ts';
 import type { DrillReport } from '#api/drills/drill-report.ts';
 import { textIn, unsafeKind } from '#api/drills/drills.ts';
 import { incidentCause } from '#api/drills/incident-causes.ts';
+import { withMemberNoun } from '#api/engine/member-noun.ts';
 import { escapePattern } from '#base/escape-pattern.ts';
 import type { Drill } from '#drills/drill-file.ts';
 import { durationMs } from '#drills/duration.ts';
@@ -45,6 +46,11 @@ export function findDebriefProblems(drill: Drill, report: DrillReport): readonly
   return [
     ...early.map((item) => `Evidence is dated before its cause: ${textIn(item.text, 'en')}`),
     ...rawIdentifiers(text).map((name) => `The debrief shows the identifier ${name}.`),
+    ...text
+      .split('\n')
+      .flatMap((line) =>
+        withMemberNoun(line, report.engine) === line ? [] : `The debrief calls a server a member: ${line}`,
+      ),
     ...(report.par.recoverMs < durationMs(drill.limit) ? [] : ['Par is not below the time limit.']),
   ];
 }

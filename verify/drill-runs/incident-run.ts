@@ -156,7 +156,7 @@ async function followIncident(client: ConsoleClient, sources: string[]) {
 function findHarm({ actions, loss, verdict, skippedPrecautions = [] }: DrillReport): readonly string[] {
   if (actions.length === 0) return [];
   return [
-    ...[...unsafeProblems(actions), ...skippedPrecautions.map(({ what }) => what)].map((text) =>
+    ...[...unsafeProblems(actions, 'zookeeper'), ...skippedPrecautions.map(({ what }) => what)].map((text) =>
       textIn(text, 'en'),
     ),
     ...(loss?.excess === 0 ? [] : [`Avoidable loss: ${loss?.excess ?? 'unknown'}.`]),

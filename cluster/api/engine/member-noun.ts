@@ -3,7 +3,6 @@
  * noun before its parameters are inserted.
  */
 import { type DisplayText, type MessageCatalogue, renderText } from '#i18n/message.ts';
-import type { LocalText } from '../drills/drills.ts';
 import type { EngineName } from './engines.ts';
 import { chineseNouns } from './member-noun.zh.ts';
 
@@ -17,12 +16,6 @@ export function withMemberNoun(words: string, engine: EngineName): string {
   return words
     .replace(codeOrNoun, (found) => serverNouns[found] ?? found)
     .replace(chineseNouns.member, chineseNouns.server);
-}
-
-/** A text in one language is its author's, and stays as it is. */
-export function localTextOn(engine: EngineName, text: LocalText): LocalText {
-  if (typeof text === 'string') return text;
-  return { en: withMemberNoun(text.en, engine), zh: withMemberNoun(text.zh, engine) };
 }
 
 /** Renders messages with the engine's noun. Their plain parameters, such as the name of a client, stay as they are. */

@@ -1,8 +1,9 @@
 /** Converts an operator's command into a run record entry and applies the unsafe-action rules to it. */
+
 import { z } from 'zod';
 import type { OperatorAction, UnsafeAction, UnsafeKind } from '#api/drills/drills.ts';
-import { bilingual } from '#i18n/chinese.ts';
 import { evaluateCheck } from '../evaluate-check.ts';
+import { localTextOn } from '../localize.ts';
 import { resolveLocal } from '../variables.ts';
 import { type ActionContext, isPaused } from './action-context.ts';
 import { type DescribedAction, describeOperatorAction, type ExecutedCommand } from './describe-action.ts';
@@ -66,7 +67,7 @@ function isForbidden(kind: UnsafeKind, { unsafe, operators, variation }: ActionC
 function applyOverride(kind: UnsafeKind, { drill, roles, observation }: ActionContext): UnsafeAction | null {
   const { penalty, why } = unsafeRules[kind];
   const override = drill.unsafe.find(({ action }) => action === kind);
-  if (override === undefined) return { kind, penalty, why: bilingual(why) };
+  if (override === undefined) return { kind, penalty, why: localTextOn(observation.ensemble.engine, why) };
   const isExempt =
     override.unless.length > 0 &&
     override.unless.every((check) => evaluateCheck(check, observation, roles).holds);

@@ -12,13 +12,13 @@ import { importRequest, restoreRequest } from '#api/recovery/backups.ts';
 import { rebuildSource } from '#api/recovery/recovery.ts';
 import { treeOperationRequest } from '#api/tree/tree-operations.ts';
 import { applicationAction } from '#api/workload/applications.ts';
-import { bilingual } from '#i18n/chinese.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { applicationMessages } from '#i18n/messages/application.en.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
 import { zookeeperDrillsMessages } from '#i18n/messages/zookeeper-drills.en.ts';
 import { isScoredCommand } from '../command-properties.ts';
 import { deleteLogsCommand } from '../drill-steps.ts';
+import { localTextOn } from '../localize.ts';
 import { isMemberHealthy } from '../members.ts';
 
 export interface ExecutedCommand {
@@ -138,7 +138,7 @@ export function describeOperatorAction(
   const { text, member = null, isDisruptive = false } = description;
   const members = member === null ? [] : [member];
   return {
-    text: bilingual(text),
+    text: localTextOn(ensemble.engine, text),
     members,
     disturbed: members.filter((id) => isDisruptive && isMemberHealthy(ensemble, id)),
   };

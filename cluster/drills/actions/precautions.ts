@@ -3,11 +3,10 @@
 import type { SkippedPrecaution } from '#api/drills/drill-report.ts';
 import type { LocalText, OperatorAction } from '#api/drills/drills.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
-import { bilingual } from '#i18n/chinese.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { reportMessages } from '#i18n/messages/report.en.ts';
 import type { Drill } from '../drill-file.ts';
-import { composeBilingual } from '../localize.ts';
+import { composeOn, localTextOn } from '../localize.ts';
 import { isDown, quorumOf, votersOf } from '../members.ts';
 import {
   type ActionContext,
@@ -103,8 +102,8 @@ export class Precautions {
     const isBackedUp = action.members.length > 0 && this.#facts.isTreeSaved(atMs);
     if (hasQuorumTheData && (this.#facts.hasDiagnosed() || isBackedUp)) return;
     const isFound = () => isCopied?.() === true || (hasQuorumTheData && this.#facts.isTreeSaved(atMs));
-    this.#skip('copyFirst', {
-      what: composeBilingual((translate) =>
+    this.#skip(context.observation.ensemble, 'copyFirst', {
+      what: composeOn(context.observation.ensemble.engine, (translate) =>
         reportMessages.changedWithoutCopy({ action: translate(action.text) }),
       ),
       risk: hasQuorumTheData ? reportMessages.undiagnosedRisk : reportMessages.noQuorumRisk,
@@ -124,8 +123,11 @@ export class Precautions {
     const atMs = this.#facts.wallMs();
     const isFound = () => this.#facts.isTreeSaved(atMs);
     if (!isOnDisk && !isFound())
-      this.#skip('exportTree', {
-        what: bilingual(reportMessages.stoppedWithoutExport({ member })),
+      this.#skip(context.observation.ensemble, 'exportTree', {
+        what: localTextOn(
+          context.observation.ensemble.engine,
+          reportMessages.stoppedWithoutExport({ member }),
+        ),
         risk: reportMessages.unsavedTreeRisk,
         copy: { members: [member], isFound },
       });
@@ -139,8 +141,8 @@ export class Precautions {
     if (data.kind === 'startNewestFirst') {
       this.#pending.delete(data);
       if (!isHolderRunning && !data.isCopiedTo(member))
-        this.#skip(data.kind, {
-          what: bilingual(reportMessages.startedOlderFirst(names)),
+        this.#skip(ensemble, data.kind, {
+          what: localTextOn(ensemble.engine, reportMessages.startedOlderFirst(names)),
           risk: reportMessages.olderQuorumRisk(writes),
         });
     } else if (isHolderRunning && running.length >= quorumOf(ensemble)) {
@@ -148,8 +150,8 @@ export class Precautions {
       this.#pending.delete(data);
       const atMs = this.#facts.wallMs();
       if (!data.isSaved(atMs))
-        this.#skip(data.kind, {
-          what: bilingual(reportMessages.startedWithoutCopy(names)),
+        this.#skip(ensemble, data.kind, {
+          what: localTextOn(ensemble.engine, reportMessages.startedWithoutCopy(names)),
           risk: reportMessages.lastCopyRisk(writes),
           copy:
             ensemble.engine === 'zookeeper'
@@ -170,8 +172,11 @@ export class Precautions {
     );
     if (previous === undefined) return;
     const total = votersOf(observation.ensemble).length;
-    this.#skip('waitForRejoin', {
-      what: bilingual(reportMessages.stoppedBeforeRejoin({ member, previous })),
+    this.#skip(context.observation.ensemble, 'waitForRejoin', {
+      what: localTextOn(
+        context.observation.ensemble.engine,
+        reportMessages.stoppedBeforeRejoin({ member, previous }),
+      ),
       risk: reportMessages.rejoinRisk({
         left: total - down.length - 1,
         total,
@@ -181,6 +186,7 @@ export class Precautions {
   }
 
   #skip(
+    { engine }: EnsembleView,
     kind: SkippedPrecaution['kind'],
     {
       what,
@@ -188,7 +194,7 @@ export class Precautions {
       copy,
     }: { readonly what: LocalText; readonly risk: DisplayText; readonly copy?: MissingCopy | undefined },
   ): void {
-    this.#findings = [...this.#findings, { skipped: { kind, what, risk: bilingual(risk) }, copy }];
+    this.#findings = [...this.#findings, { skipped: { kind, what, risk: localTextOn(engine, risk) }, copy }];
   }
 }
 

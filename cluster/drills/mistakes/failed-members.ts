@@ -2,11 +2,11 @@
  * Finds the step that left a member or the service without working. The members' states say where to look, and a
  * solution of the drill says what was needed there. A step of a solution is blamed only for its place in the order.
  */
+
 import type { OperatorAction } from '#api/drills/drills.ts';
-import { bilingual } from '#i18n/chinese.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { mistakeMessages as messages } from '#i18n/messages/mistake.en.ts';
-import { composeBilingual } from '../localize.ts';
+import { composeOn, localTextOn } from '../localize.ts';
 import type { RunRecord } from '../scoring/run-record.ts';
 import { type Finding, membersText, stepText, undecided } from './finding.ts';
 import { compareSteps, effectOf, isSameKind, type SolutionStep, type StepComparison } from './steps.ts';
@@ -89,10 +89,10 @@ function startsAfter(action: OperatorAction, actions: readonly OperatorAction[])
 }
 
 function blame(step: OperatorAction, { record, state }: Failure, advice: DisplayText): Finding {
-  const sentence = composeBilingual((translate) =>
+  const sentence = composeOn(record.drill.engines[0], (translate) =>
     messages.harmfulStep({ step: stepText(step, record, translate), state }),
   );
-  return { step, sentence, advice: bilingual(advice) };
+  return { step, sentence, advice: localTextOn(record.drill.engines[0], advice) };
 }
 
 function wrongMember({ missing, extra }: StepComparison, { record, state }: Failure): Finding | undefined {
@@ -102,10 +102,12 @@ function wrongMember({ missing, extra }: StepComparison, { record, state }: Fail
     if (step === undefined || member === undefined) continue;
     return {
       step,
-      sentence: composeBilingual((translate) =>
+      sentence: composeOn(record.drill.engines[0], (translate) =>
         messages.wrongMember({ step: stepText(step, record, translate), member, state }),
       ),
-      advice: composeBilingual((translate) => messages.checkMember({ action: translate(wanted.text) })),
+      advice: composeOn(record.drill.engines[0], (translate) =>
+        messages.checkMember({ action: translate(wanted.text) }),
+      ),
     };
   }
   return undefined;
@@ -147,10 +149,12 @@ function missingStep({ missing, steps }: StepComparison, failure: Failure): Find
   const hasBegun = steps.some(({ attempts }) => attempts.length > 0);
   const message = hasBegun ? messages.missingStep : messages.notBegun;
   return {
-    sentence: composeBilingual((translate) =>
+    sentence: composeOn(failure.record.drill.engines[0], (translate) =>
       message({ action: translate(wanted.text), state: failure.state }),
     ),
-    advice: composeBilingual((translate) => messages.takeStep({ action: translate(wanted.text) })),
+    advice: composeOn(failure.record.drill.engines[0], (translate) =>
+      messages.takeStep({ action: translate(wanted.text) }),
+    ),
   };
 }
 
@@ -171,10 +175,10 @@ function wrongOrder({ steps }: StepComparison, failure: Failure): Finding | unde
   if (step === undefined || first === undefined) return undefined;
   return {
     step,
-    sentence: composeBilingual((translate) =>
+    sentence: composeOn(failure.record.drill.engines[0], (translate) =>
       messages.tooEarly({ step: stepText(step, record, translate), action: translate(first.text), state }),
     ),
-    advice: composeBilingual((translate) =>
+    advice: composeOn(failure.record.drill.engines[0], (translate) =>
       messages.keepOrder({ first: translate(first.text), second: translate(step.text) }),
     ),
   };

@@ -5,10 +5,11 @@
  * needs no list of dangerous commands. It runs only for an outcome that has failed, so a correct run gets no blame
  * however it was done. Blaming a step for what it is, without a failed outcome that it explains, would break this.
  */
+
 import type { DrillReport, EndState, Mistake } from '#api/drills/drill-report.ts';
 import type { OperatorAction } from '#api/drills/drills.ts';
-import { bilingual } from '#i18n/chinese.ts';
 import { mistakeMessages as messages } from '#i18n/messages/mistake.en.ts';
+import { localTextOn } from '../localize.ts';
 import { divergenceOf } from '../scoring/consistency.ts';
 import type { RunRecord } from '../scoring/run-record.ts';
 import { explainFailedRestart, explainOutage, explainVolatileData } from './failed-members.ts';
@@ -59,13 +60,13 @@ export function findMistakes(record: RunRecord, loss: DrillReport['loss']): Mist
 
 /** After the decisive step, a rule can object to a step that would have been right without it. */
 function withDecisiveSteps(
-  { actions, solutions = [] }: RunRecord,
+  { actions, drill, solutions = [] }: RunRecord,
   found: readonly Finding[],
 ): OperatorAction[] {
   const steps = found.flatMap(({ step }) => step ?? []);
   const firstMs = Math.min(...steps.map(({ atMs }) => atMs));
   const { extra } = compareSteps(actions, solutions);
-  const why = bilingual(messages.decisiveStep);
+  const why = localTextOn(drill.engines[0], messages.decisiveStep);
   return [...new Set([...actions, ...steps])]
     .sort((a, b) => a.atMs - b.atMs)
     .map((action) => {

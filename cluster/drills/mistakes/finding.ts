@@ -4,7 +4,7 @@ import type { LocalText, OperatorAction } from '#api/drills/drills.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { mistakeMessages as messages } from '#i18n/messages/mistake.en.ts';
 import { fieldOf } from '../actions/action-context.ts';
-import { composeBilingual } from '../localize.ts';
+import { composeOn } from '../localize.ts';
 import type { RunRecord } from '../scoring/run-record.ts';
 import { formatMinutes } from '../time-format.ts';
 import { effectOf } from './steps.ts';
@@ -55,7 +55,7 @@ export function undecided(
   return {
     candidates: listed,
     advice: null,
-    sentence: composeBilingual((translate) => {
+    sentence: composeOn(record.drill.engines[0], (translate) => {
       const steps = listed.map(
         ({ atMs, text }) => `${formatMinutes(atMs - (record.injectedAtMs ?? 0))} ${translate(text)}`,
       );

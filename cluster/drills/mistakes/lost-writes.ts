@@ -1,14 +1,14 @@
 /** Finds the step after which lost data was out of reach: on no member, or only beside a quorum that lacked it. */
+
 import type { WritesAtRisk } from '#api/drills/drill-report.ts';
 import type { OperatorAction } from '#api/drills/drills.ts';
 import type { WorkloadVerdict } from '#api/workload/workload.ts';
 import { isWithin } from '#base/path.ts';
-import { bilingual } from '#i18n/chinese.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
 import { mistakeMessages as messages } from '#i18n/messages/mistake.en.ts';
 import { fieldOf } from '../actions/action-context.ts';
-import { composeBilingual } from '../localize.ts';
+import { composeOn, localTextOn } from '../localize.ts';
 import type { ClientChange, RunRecord } from '../scoring/run-record.ts';
 import { type Finding, membersText, stepText, undecided } from './finding.ts';
 import { locateWrite, type WriteLocation } from './locate-write.ts';
@@ -86,8 +86,9 @@ function explainLocations(
   if (before === undefined) return unexplained();
   const holders = membersText(before.holders);
   const names = { writes, holders, count: before.holders.length };
-  const advice = bilingual(messages.startHolderFirst(names));
-  if (after === undefined) return { sentence: bilingual(messages.neverRestored(names)), advice };
+  const advice = localTextOn(record.drill.engines[0], messages.startHolderFirst(names));
+  if (after === undefined)
+    return { sentence: localTextOn(record.drill.engines[0], messages.neverRestored(names)), advice };
   const lastStep = (isRelevant: (action: OperatorAction) => boolean) =>
     done.findLast(
       (action) =>
@@ -101,7 +102,7 @@ function explainLocations(
       : {
           step,
           advice: todo,
-          sentence: composeBilingual((translate) =>
+          sentence: composeOn(record.drill.engines[0], (translate) =>
             message({ ...names, step: stepText(step, record, translate) }),
           ),
         };
@@ -114,16 +115,20 @@ function explainLocations(
   const step = hasJoined ? lastStep(isOnHolder) : (removal ?? lastStep(isOnHolder));
   if (step?.members.length === 0) return say(step, messages.replacedData);
   if (hasJoined || step?.command === 'member.start')
-    return say(step, messages.joinedStaleQuorum, bilingual(messages.stopStaleQuorumFirst(names)));
+    return say(
+      step,
+      messages.joinedStaleQuorum,
+      localTextOn(record.drill.engines[0], messages.stopStaleQuorumFirst(names)),
+    );
   if (step !== undefined && ['stop', 'start'].includes(effectOf(step)))
-    return say(step, messages.lostWithMemory, bilingual(messages.saveMemoryFirst));
+    return say(step, messages.lostWithMemory, localTextOn(record.drill.engines[0], messages.saveMemoryFirst));
   const isOnly = step !== undefined && effectOf(step) === 'clear' && before.holders.length === 1;
   const wasOnly = locations.slice(0, at).every(({ atMs, holders: earlier }, index) => {
     const endMs = locations[index + 1]?.atMs ?? atMs;
     return earlier.length <= 1 || endMs <= (done[0]?.atMs ?? 0);
   });
   const message = isOnly ? (wasOnly ? messages.clearedOnly : messages.clearedLast) : messages.lostWithFiles;
-  return say(step, message, bilingual(messages.keepHolder(names)));
+  return say(step, message, localTextOn(record.drill.engines[0], messages.keepHolder(names)));
 }
 
 /** The log of the ensemble has the request. A client other than the console leaves no action, so it gets one. */
@@ -141,20 +146,20 @@ function explainRequest({ path, operation, atMs }: ClientChange, record: RunReco
     atMs,
     command,
     input: { path },
-    text: bilingual(text({ path })),
+    text: localTextOn(record.drill.engines[0], text({ path })),
     outcome: 'done' as const,
     problem: null,
     members: [],
     disturbed: [],
     unsafe: [],
   };
-  const sentence = composeBilingual((translate) => {
+  const sentence = composeOn(record.drill.engines[0], (translate) => {
     const names = { step: stepText(step, record, translate), path };
     return count > 0
       ? messages.requestLostWrites({ ...names, writes: messages.writes({ count }) })
       : messages.requestChangedZnode(names);
   });
-  return { step, sentence, advice: bilingual(messages.exportFirst) };
+  return { step, sentence, advice: localTextOn(record.drill.engines[0], messages.exportFirst) };
 }
 
 function describeWrites(locations: readonly WriteLocation[], record: RunRecord, count: number): WritesAtRisk {

@@ -2,14 +2,14 @@
 
 import type { DrillReport } from '#api/drills/drill-report.ts';
 import type { Diagnosis, LocalText, OperatorAction } from '#api/drills/drills.ts';
+import { defaultEngine } from '#api/engine/engines.ts';
 import { classifyEvent, eventText } from '#api/history/events.ts';
-import { bilingual } from '#i18n/chinese.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { asSentence, concatText } from '#i18n/message.ts';
 import { causesMessages } from '#i18n/messages/causes.en.ts';
 import { reportMessages } from '#i18n/messages/report.en.ts';
 import { fieldOf } from '../actions/action-context.ts';
-import { composeBilingual, withTextsOn } from '../localize.ts';
+import { composeOn, localTextOn } from '../localize.ts';
 
 /** `well` marks restored service or full recovery. */
 export type ReportEventKind =
@@ -54,7 +54,7 @@ export function reportEvents(report: DrillReport): readonly ReportEvent[] {
   ];
   // The sort is stable, so causes stay ahead of simultaneous effects.
   const byTime = (a: ReportEvent, b: ReportEvent) => a.atMs - b.atMs;
-  const listed = withTextsOn(report.engine, entries.sort(byTime).slice(0, entriesMax));
+  const listed = entries.sort(byTime).slice(0, entriesMax);
   return [...listed, ...commandEvents(report)].sort(byTime);
 }
 
@@ -93,7 +93,7 @@ export function commandEvents(report: DrillReport): readonly ReportEvent[] {
     return {
       atMs,
       kind: 'command',
-      text: withTextsOn(report.engine, bilingual(text)),
+      text: localTextOn(report.engine, text),
       typed,
       member,
       hasEffect: causes.includes(command),
@@ -106,13 +106,14 @@ function injectionEvents({ injected: steps }: DrillReport): readonly ReportEvent
 }
 
 function milestoneEvents({
+  engine,
   moments: times,
   declaredAtMs,
   reportedMs,
   unassisted,
 }: DrillReport): readonly ReportEvent[] {
   const eventAt = (atMs: number | null, kind: ReportEventKind, message: DisplayText) =>
-    atMs === null ? [] : [{ atMs, kind, text: bilingual(message) }];
+    atMs === null ? [] : [{ atMs, kind, text: localTextOn(engine, message) }];
   const isExplicit = times.declaredMs !== null && declaredAtMs.includes(times.declaredMs);
   // In a guided run, the health status can show the problem before the alert arrives.
   const alertMs = reportedMs ?? (unassisted ? times.alarmedMs : null);
@@ -133,11 +134,17 @@ function milestoneEvents({
   ];
 }
 
-function operatorEvents({ diagnoses, actions, decision, commands }: DrillReport): readonly ReportEvent[] {
+function operatorEvents({
+  engine,
+  diagnoses,
+  actions,
+  decision,
+  commands,
+}: DrillReport): readonly ReportEvent[] {
   const decided = ({ atMs, right, question, choice }: NonNullable<typeof decision>): ReportEvent => ({
     atMs,
     kind: 'operator',
-    text: composeBilingual((translate) =>
+    text: composeOn(engine, (translate) =>
       reportMessages[right ? 'correctAnswer' : 'wrongAnswer']({
         question: translate(question),
         choice: translate(choice),
@@ -153,7 +160,7 @@ function operatorEvents({ diagnoses, actions, decision, commands }: DrillReport)
       return {
         atMs,
         kind: 'operator',
-        text: bilingual(message({ diagnosis: describeDiagnosis(diagnosis) })),
+        text: localTextOn(engine, message({ diagnosis: describeDiagnosis(diagnosis) })),
       };
     }),
     ...actions.map((action): ReportEvent => {
@@ -163,7 +170,7 @@ function operatorEvents({ diagnoses, actions, decision, commands }: DrillReport)
         kind: unsafe.length > 0 ? 'unsafe' : 'operator',
         isAction: outcome === 'done',
         hasCommand: causesOf(action, commands).length > 0,
-        text: composeBilingual((translate) => {
+        text: composeOn(engine, (translate) => {
           const text = translate(action.text);
           return asSentence(outcome === 'refused' ? reportMessages.actionRejected({ action: text }) : text);
         }),
@@ -174,7 +181,8 @@ function operatorEvents({ diagnoses, actions, decision, commands }: DrillReport)
 
 /** An action with its price, its rejection and the reasons why it was unsafe, for formats without markup. */
 export function actionLine({ text, outcome, unsafe, price = 0 }: OperatorAction): LocalText {
-  return composeBilingual((translate) => {
+  // The texts of the action already have the engine's noun, and these messages add none.
+  return composeOn(defaultEngine, (translate) => {
     const name =
       price === 0
         ? translate(text)
@@ -204,6 +212,6 @@ function ensembleEvents(report: DrillReport): readonly ReportEvent[] {
     .map((event) => ({
       atMs: event.atMs - injectedAtMs,
       kind: 'ensemble',
-      text: bilingual(asSentence(eventText(event, report.engine))),
+      text: localTextOn(report.engine, asSentence(eventText(event, report.engine))),
     }));
 }

@@ -113,11 +113,6 @@ describe('the HTML report', () => {
       expect(opening).toContain(text);
   });
 
-  it('draws the writes of a report without lanes from its probes', () => {
-    const { lanes: _, ...report } = evaluateRun(recordWith());
-    expect(renderHtmlReport(report, [], 'en')).toMatch(/<li>Writes: .*Acknowledged/);
-  });
-
   it('renders a run that ended before the injection', () => {
     const ending = { kind: 'aborted', why: 'No steady state.' } as const;
     const page = renderHtmlReport(

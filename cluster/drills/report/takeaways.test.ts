@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import type { DrillReport, ObservedEvidence } from '#api/drills/drill-report.ts';
-import { drillReport } from '#api/drills/drill-report.ts';
 import type { OperatorAction } from '#api/drills/drills.ts';
 import { sampleFindings } from '#api/testing/sample-findings.ts';
 import { evaluateRun } from '../scoring/evaluate-run.ts';
@@ -158,13 +157,6 @@ it.each<[string, Partial<RunRecord>]>([
   expect(page).toContain(`title="Diagnose ${diagnosis?.value}"`);
 });
 
-it('accounts for the total of a capped score of the first formula', () => {
-  const report = reportWith();
-  const score = { ...report.score, formula: 1, total: 34, cappedBy: 'Writes were lost.', unsafePoints: 6 };
-  const { deductions, fullMarks } = scoreRows({ ...report, score });
-  expect([...deductions, ...fullMarks].reduce((sum, { points }) => sum + points, 0)).toBe(34);
-});
-
 function startOf(member: number, second: number): OperatorAction {
   return {
     ...unsafeRestart(injectedAtMs + second * 1_000),
@@ -207,12 +199,6 @@ it('gives no advice about the time that the ensemble itself needed', () => {
     recoveredAtMs: injectedAtMs + 100_000,
   });
   expect(takeaway('Next time', report)?.lead).toBe(labels.onlyWaited);
-});
-
-it('keeps the score and the formula of a report that has no precautions', () => {
-  const { skippedPrecautions: _skipped, score, ...stored } = reportWith();
-  const report = drillReport.parse({ ...stored, score: { ...score, formula: 2, total: 97 } });
-  expect(renderMarkdownReport(report, [], 'en')).toContain('97 / 100**, scored with the earlier formula');
 });
 
 const deduction = (kind: string, changes: Partial<RunRecord>) =>

@@ -1,9 +1,9 @@
 /** The three verdicts with which a debrief opens. Each is yes only with evidence. */
+
 import type { DrillReport, EndState } from '#api/drills/drill-report.ts';
 import { type LocalText, textIn } from '#api/drills/drills.ts';
-import { bilingual } from '#i18n/chinese.ts';
 import { reportMessages } from '#i18n/messages/report.en.ts';
-import { withTextsOn } from '../localize.ts';
+import { localTextOn } from '../localize.ts';
 import { consistencyOf, divergenceOf } from '../scoring/consistency.ts';
 import { unknownLossReason } from '../scoring/loss.ts';
 
@@ -19,7 +19,7 @@ export function verdictsOf(report: DrillReport): Verdicts {
   const engine = report.engine;
   const divergence = divergenceOf(report.verdict);
   const found = [
-    ...(divergence === null ? [] : [withTextsOn(engine, bilingual(divergence))]),
+    ...(divergence === null ? [] : [localTextOn(engine, divergence)]),
     ...harmOfKinds(report, 'service'),
   ];
   // The workload and the check of the end state can find the same members.
@@ -31,7 +31,7 @@ export function verdictsOf(report: DrillReport): Verdicts {
       answer: report.moments.recoveredMs === null || harm.length > 0 ? 'no' : 'yes',
       reasons,
     },
-    nothingWasLost: withTextsOn(engine, judgeData(report)),
+    nothingWasLost: judgeData(report),
     survivesRestart: judgeRestart(report),
   };
 }
@@ -55,13 +55,20 @@ function judgeData(report: DrillReport): Verdict {
       ? [reportMessages.inconsistent]
       : []),
   ];
-  const reasons = [...damage.map(bilingual), ...harmOfKinds(report, 'znodes')];
+  const reasons = [
+    ...damage.map((text) => localTextOn(report.engine, text)),
+    ...harmOfKinds(report, 'znodes'),
+  ];
   if (reasons.length > 0) return { answer: 'no', reasons };
-  if (loss === null) return { answer: 'unknown', reasons: [bilingual(unknownLossReason(verdict))] };
+  if (loss === null)
+    return { answer: 'unknown', reasons: [localTextOn(report.engine, unknownLossReason(verdict))] };
   if (application?.lostCount === null)
-    return { answer: 'unknown', reasons: [bilingual(application.summary)] };
+    return { answer: 'unknown', reasons: [localTextOn(report.engine, application.summary)] };
   if (loss.lost > 0)
-    return { answer: 'accepted', reasons: [bilingual(reportMessages.acceptedLoss({ count: loss.lost }))] };
+    return {
+      answer: 'accepted',
+      reasons: [localTextOn(report.engine, reportMessages.acceptedLoss({ count: loss.lost }))],
+    };
   return { answer: endState?.isTreeCompared === false ? 'unknown' : 'yes', reasons: [] };
 }
 
@@ -70,5 +77,8 @@ function judgeRestart(report: DrillReport): Verdict {
   if (reasons.length > 0) return { answer: 'no', reasons };
   if (report.endState?.hasRestarted === true) return { answer: 'yes', reasons: [] };
   const isDown = report.moments.recoveredMs === null;
-  return { answer: 'unknown', reasons: isDown ? [bilingual(reportMessages.notRestarted)] : [] };
+  return {
+    answer: 'unknown',
+    reasons: isDown ? [localTextOn(report.engine, reportMessages.notRestarted)] : [],
+  };
 }

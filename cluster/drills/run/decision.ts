@@ -1,8 +1,9 @@
 /** The question of a guided drill for the members of one run. */
+
 import type { LocalText } from '#api/drills/drills.ts';
 import { createSeededRandom } from '#base/seeded-random.ts';
-import { bilingual } from '#i18n/chinese.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
+import { localTextOn } from '../localize.ts';
 import type { Roles } from '../observation.ts';
 import { membersOfRoles } from '../roles.ts';
 import { resolveLocal } from '../variables.ts';
@@ -46,7 +47,7 @@ function memberChoices(members: readonly number[], { drill, seed }: RunRequest) 
   const label = drillMessages[drill.engines[0] === 'zookeeper' ? 'serverChoice' : 'memberChoice'];
   return {
     answer: groups.indexOf(correct) + 1,
-    choices: groups.map((group) => bilingual(label({ members: group, count }))),
+    choices: groups.map((group) => localTextOn(drill.engines[0], label({ members: group, count }))),
   };
 }
 

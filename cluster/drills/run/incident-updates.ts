@@ -4,10 +4,9 @@
  */
 
 import { type LocalText, type Symptom, symptom } from '#api/drills/drills.ts';
-import { bilingual } from '#i18n/chinese.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
 import { evaluateCheck } from '../evaluate-check.ts';
-import { composeBilingual } from '../localize.ts';
+import { composeOn, localTextOn } from '../localize.ts';
 import { isDown } from '../members.ts';
 import type { Observation } from '../observation.ts';
 import { resolveLocal, type Variables } from '../variables.ts';
@@ -91,7 +90,7 @@ export class IncidentUpdates {
     return symptom !== null && symptoms[symptom].isCleared?.(observation) === true;
   }
 
-  #sendHandover({ nowMs, actions }: Observation, reportedAtMs: number): void {
+  #sendHandover({ nowMs, actions, ensemble }: Observation, reportedAtMs: number): void {
     const handover = withheldHandover(this.#plan.request);
     if (handover === null) return;
     const isDue =
@@ -100,7 +99,9 @@ export class IncidentUpdates {
       actions.length > 0;
     if (isDue)
       this.#send(
-        composeBilingual((translate) => drillMessages.lateHandover({ notes: translate(handover).trim() })),
+        composeOn(ensemble.engine, (translate) =>
+          drillMessages.lateHandover({ notes: translate(handover).trim() }),
+        ),
       );
   }
 
@@ -120,7 +121,9 @@ export class IncidentUpdates {
       .map(({ text }) => text);
     const unmet = success.conditions
       .filter(({ isMet }) => !isMet)
-      .map(({ text }) => bilingual(drillMessages.stillUnmet({ condition: text })));
+      .map(({ text }) =>
+        localTextOn(observation.ensemble.engine, drillMessages.stillUnmet({ condition: text })),
+      );
     for (const text of own.length > 0 ? own : unmet) this.#send(text);
   }
 

@@ -2,9 +2,8 @@
 
 import { type DrillProgress, type LocalText, textIn } from '#api/drills/drills.ts';
 import { isPlannedWork } from '#api/drills/incident-causes.ts';
-import { bilingual } from '#i18n/chinese.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
-import { composeBilingual } from '../localize.ts';
+import { composeOn, localTextOn } from '../localize.ts';
 import { decisionOf, type RunRequest } from './plan.ts';
 
 type Presentation = Pick<RunRequest, 'drill' | 'unassisted' | 'surprise'>;
@@ -35,7 +34,7 @@ export function introduceRun(
   const identity = surprise
     ? {
         drill: '',
-        title: bilingual(drillMessages.surpriseTitle),
+        title: localTextOn(drill.engines[0], drillMessages.surpriseTitle),
         level: 0,
         mode: 'manual' as const,
       }
@@ -46,7 +45,7 @@ export function introduceRun(
       ...identity,
       briefing,
       handover,
-      question: bilingual(drillMessages.plannedMaintenance),
+      question: localTextOn(drill.engines[0], drillMessages.plannedMaintenance),
       isPlannedWork: true,
     };
   if (!unassisted && !surprise)
@@ -55,14 +54,16 @@ export function introduceRun(
       briefing,
       handover,
       question:
-        decisionOf(request) === undefined ? diagnosis.question : bilingual(drillMessages.decisionFollows),
+        decisionOf(request) === undefined
+          ? diagnosis.question
+          : localTextOn(drill.engines[0], drillMessages.decisionFollows),
     };
   const paragraphs = [drillMessages.onCallBriefing, ...(handover === null ? [] : [handover])];
   return {
     ...identity,
-    briefing: composeBilingual((translate) => paragraphs.map(translate).join('\n\n')),
+    briefing: composeOn(drill.engines[0], (translate) => paragraphs.map(translate).join('\n\n')),
     handover,
-    question: bilingual(drillMessages.onCallQuestion),
+    question: localTextOn(drill.engines[0], drillMessages.onCallQuestion),
   };
 }
 
@@ -71,5 +72,5 @@ function sharedHandover({ engines: [engine] }: RunRequest['drill']): LocalText {
     drillMessages.sharedHandover,
     ...(engine === 'zookeeper' ? [drillMessages.proxyHandover] : []),
   ];
-  return composeBilingual((translate) => notes.map(translate).join(' '));
+  return composeOn(engine, (translate) => notes.map(translate).join(' '));
 }

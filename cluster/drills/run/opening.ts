@@ -1,13 +1,13 @@
 /** How an incident opens: the alert, the user reports and a remark that may or may not matter. */
+
 import type { LocalText, Symptom } from '#api/drills/drills.ts';
 import type { IncidentCause } from '#api/drills/incident-causes.ts';
 import { causesByLayer, equivalentCauses } from '#api/drills/incident-causes.ts';
 import type { SeededRandom } from '#base/seeded-random.ts';
-import { bilingual } from '#i18n/chinese.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
 import type { Drill } from '../drill-file.ts';
-import { composeBilingual } from '../localize.ts';
+import { composeOn, localTextOn } from '../localize.ts';
 import { symptoms } from './symptoms.ts';
 
 export interface Distraction {
@@ -82,13 +82,15 @@ export function planOpening(drill: Drill, { isConcealed, bystanders, random }: O
     shared === null ? [drill.symptoms] : [...withoutOne(symptoms[shared].reports, random.fork('reports'))];
   if (remark !== undefined) reports.splice(random.fork('position').below(reports.length + 1), 0, remark);
   return {
-    relevantRemark: relevant === undefined ? null : bilingual(relevant),
+    relevantRemark: relevant === undefined ? null : localTextOn(drill.engines[0], relevant),
     symptom,
-    alert: shared === null ? drill.alert : bilingual(symptoms[shared].alert),
+    alert: shared === null ? drill.alert : localTextOn(drill.engines[0], symptoms[shared].alert),
     reports:
       shared === null && remark === undefined
         ? drill.symptoms
-        : composeBilingual((translate) => reports.map((report) => translate(report).trim()).join(' ')),
+        : composeOn(drill.engines[0], (translate) =>
+            reports.map((report) => translate(report).trim()).join(' '),
+          ),
     distraction,
   };
 }
@@ -97,7 +99,7 @@ function withoutOne(reports: readonly DisplayText[], random: SeededRandom): read
   return reports.toSpliced(random.below(reports.length), 1);
 }
 
-function unfoundedRemarks({ diagnosis }: Drill, symptom: Symptom | null): Distraction[] {
+function unfoundedRemarks({ diagnosis, engines: [engine] }: Drill, symptom: Symptom | null): Distraction[] {
   const advice = symptom === null ? drillMessages.adviceRestartAll : symptoms[symptom].advice;
   const faults = [diagnosis.answer, ...diagnosis.secondary].flatMap(({ cause }) => [
     cause,
@@ -108,13 +110,13 @@ function unfoundedRemarks({ diagnosis }: Drill, symptom: Symptom | null): Distra
     ...remarks
       .filter(({ causes }) => !faults.some((cause) => causes.includes(cause)))
       .map(({ report }) => ({ report, what: drillMessages.unrelatedRemark({ remark: report }) })),
-  ].map(({ report, what }) => ({ report, what: bilingual(what), members: [], steps: [] }));
+  ].map(({ report, what }) => ({ report, what: localTextOn(engine, what), members: [], steps: [] }));
 }
 
 function harmlessEvents({ engines: [engine] }: Drill, member: number): Distraction[] {
   const oldCrash: Distraction = {
     report: drillMessages.oldCrashReport,
-    what: bilingual(drillMessages.oldCrashExplained({ member })),
+    what: localTextOn(engine, drillMessages.oldCrashExplained({ member })),
     members: [member],
     steps: [
       { command: 'member.kill', with: { member } },
@@ -123,7 +125,7 @@ function harmlessEvents({ engines: [engine] }: Drill, member: number): Distracti
   };
   const unrelatedChange: Distraction = {
     report: drillMessages.remarkConfiguration,
-    what: bilingual(drillMessages.unrelatedChangeExplained({ member })),
+    what: localTextOn(engine, drillMessages.unrelatedChangeExplained({ member })),
     members: [member],
     steps: [{ command: 'serverFile.set', with: { member, name: 'autopurge.snapRetainCount', value: '7' } }],
   };

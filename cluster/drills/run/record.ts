@@ -3,18 +3,18 @@
 import type { CommandInput } from '#api/commands.ts';
 import type { InjectedStep } from '#api/drills/drill-report.ts';
 import type { LocalText, OperatorAction } from '#api/drills/drills.ts';
+import type { EngineName } from '#api/engine/engines.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { faultCatalogue } from '#api/faults/catalogue.ts';
 import { type FaultRecord, faultRecord } from '#api/faults/faults.ts';
 import type { WorkloadSecond, WorkloadVerdict } from '#api/workload/workload.ts';
-import { bilingual } from '#i18n/chinese.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
 import { zookeeperDrillsMessages } from '#i18n/messages/zookeeper-drills.en.ts';
 import { describeOperatorAction } from '../actions/describe-action.ts';
 import { isScoredCommand } from '../command-properties.ts';
 import { asCommand, type Check, type ScriptStep } from '../drill-steps.ts';
-import { composeBilingual } from '../localize.ts';
+import { composeOn, localTextOn } from '../localize.ts';
 import type { SolutionStep } from '../mistakes/steps.ts';
 import type { Observation } from '../observation.ts';
 import type { MilestoneInput } from '../scoring/milestones.ts';
@@ -142,7 +142,9 @@ export function injectedStep(
       ? null
       : describeOperatorAction({ command, input, outcome: 'done', problem: null }, observation.ensemble);
   const fallback: LocalText =
-    'fault' in step ? bilingual(faultCatalogue[step.fault.kind].texts.what) : (action?.text ?? command);
+    'fault' in step
+      ? localTextOn(run.plan.request.drill.engines[0], faultCatalogue[step.fault.kind].texts.what)
+      : (action?.text ?? command);
   return {
     atMs,
     what: resolveLocal(step.name ?? fallback, run.roles, null),
@@ -163,7 +165,7 @@ export function describeReference(
       const check = resolveVariables(step.wait, variables, observation) as Check;
       const condition = describeCondition(check);
       return [
-        composeBilingual((translate) =>
+        composeOn(observation.ensemble.engine, (translate) =>
           drillMessages.waitUntil({
             condition: translate(condition).replace(/^[A-Z]/, (first) => first.toLowerCase()),
           }),
@@ -171,7 +173,9 @@ export function describeReference(
       ];
     }
     if (!('command' in step)) return [];
-    const isShown = isScoredCommand(step.command) || describeCheck(step.command, step.with) !== null;
+    const isShown =
+      isScoredCommand(step.command) ||
+      describeCheck(observation.ensemble.engine, step.command, step.with) !== null;
     return isShown ? [describeStep(step, variables, observation)] : [];
   });
 }
@@ -183,7 +187,7 @@ function describeStep(
   variables: DrillRun['variables'],
   observation: Observation,
 ): LocalText {
-  return composeBilingual((translate) => {
+  return composeOn(observation.ensemble.engine, (translate) => {
     const input = inputOf(step, { variables, observation }, (name) => translate(describeResult(name)));
     return translate(describeCommand(step.command, input, observation));
   });
@@ -227,11 +231,14 @@ function solutionSteps({ plan, variables }: DrillRun, observation: Observation):
 }
 
 /** Null unless the command is a check or a copy that a reference solution would list. */
-export function describeCheck(command: string, input: unknown): LocalText | null {
+export function describeCheck(engine: EngineName, command: string, input: unknown): LocalText | null {
   if (command === 'serverFile.copyAside')
-    return bilingual(zookeeperDrillsMessages.copyFile(input as CommandInput<'serverFile.copyAside'>));
+    return localTextOn(
+      engine,
+      zookeeperDrillsMessages.copyFile(input as CommandInput<'serverFile.copyAside'>),
+    );
   const inspection = inspections[command];
-  return inspection === undefined ? null : bilingual(inspection);
+  return inspection === undefined ? null : localTextOn(engine, inspection);
 }
 
 function describeResult(variable: string): DisplayText {
@@ -240,5 +247,5 @@ function describeResult(variable: string): DisplayText {
 
 function describeCommand(command: string, input: unknown, { ensemble }: Observation): LocalText {
   const action = () => describeOperatorAction({ command, input, outcome: 'done', problem: null }, ensemble);
-  return describeCheck(command, input) ?? action()?.text ?? command;
+  return describeCheck(ensemble.engine, command, input) ?? action()?.text ?? command;
 }

@@ -9,11 +9,11 @@ import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { unreachable } from '#base/assert.ts';
 import { durationText } from '#base/duration-text.ts';
 import { createSeededRandom } from '#base/seeded-random.ts';
-import { bilingual } from '#i18n/chinese.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
 import type { Check } from '../drill-steps.ts';
 import { formatCheck } from '../evaluate-check.ts';
+import { localTextOn } from '../localize.ts';
 import type { Observation, Roles } from '../observation.ts';
 import { baselineChecks } from '../required-reads.ts';
 import { assignRoles } from '../roles.ts';
@@ -39,9 +39,6 @@ const diagnosisGraceMs = 120_000;
 /** How long it waits for a running incident, and how long it continues after that incident has ended. */
 const incidentGraceMs = 110_000;
 const verdictShownMs = 15_000;
-
-const aborted = (reason: DisplayText): RunEnding => ({ kind: 'aborted', why: bilingual(reason) });
-const notRecovered = (reason: DisplayText): RunEnding => ({ kind: 'notRecovered', why: bilingual(reason) });
 
 export class DrillRun {
   readonly plan: RunPlan;
@@ -205,14 +202,19 @@ export class DrillRun {
       this.#waitingSinceMs = observation.nowMs;
       return observation.nowMs < beginTimeoutMs
         ? []
-        : this.#end(aborted(drillMessages.notBegun({ limit: durationText(beginTimeoutMs) })));
+        : this.#end(
+            this.#endingOf('aborted', drillMessages.notBegun({ limit: durationText(beginTimeoutMs) })),
+          );
     }
     const failure = firstFailedCheck(this.#steadyChecks, observation, this.#variables);
     if (failure !== null) {
       this.#steadySinceMs = null;
       if (observation.nowMs - this.#waitingSinceMs < steadyTimeoutMs) return [];
       return this.#end(
-        aborted(drillMessages.noSteadyState({ check: formatCheck(failure.check), actual: failure.found })),
+        this.#endingOf(
+          'aborted',
+          drillMessages.noSteadyState({ check: formatCheck(failure.check), actual: failure.found }),
+        ),
       );
     }
     this.#steadySinceMs ??= observation.nowMs;
@@ -229,7 +231,7 @@ export class DrillRun {
     const { drill, seed } = this.plan.request;
     const random = createSeededRandom(seed).fork('cast');
     const assigned = assignRoles(drill, observation.ensemble, { random, phase, assigned: this.#roles });
-    if (!assigned.ok) return this.#end(aborted(assigned.error));
+    if (!assigned.ok) return this.#end(this.#endingOf('aborted', assigned.error));
     this.#roles = assigned.value;
     for (const [name, member] of assigned.value) this.#variables.set(name, member);
     return null;
@@ -280,9 +282,11 @@ export class DrillRun {
 
   /** Giving up must not shorten the hold period of a run that would pass. */
   #endingOnGivingUp(): RunEnding {
-    if (this.injection.completedAtMs === null) return aborted(drillMessages.gaveUp);
+    if (this.injection.completedAtMs === null) return this.#endingOf('aborted', drillMessages.gaveUp);
     const isFailed = this.failure !== null || this.operator.needsDiagnosis || this.missingCopies.length > 0;
-    return isFailed && this.#phase === 'holding' ? { kind: 'recovered' } : notRecovered(drillMessages.gaveUp);
+    return isFailed && this.#phase === 'holding'
+      ? { kind: 'recovered' }
+      : this.#endingOf('notRecovered', drillMessages.gaveUp);
   }
 
   #checkLimits(observation: Observation): RunEnding | null {
@@ -293,7 +297,10 @@ export class DrillRun {
       (check) => firstFailedCheck([check], observation, this.#variables) === null,
     );
     if (triggered !== undefined)
-      return notRecovered(drillMessages.abortConditionMet({ check: formatCheck(triggered) }));
+      return this.#endingOf(
+        'notRecovered',
+        drillMessages.abortConditionMet({ check: formatCheck(triggered) }),
+      );
     // A recovery within the limit may complete its hold period and receive a diagnosis.
     const extensionMs = this.#phase === 'holding' ? this.plan.holdMs + diagnosisGraceMs : 0;
     if (observation.nowMs - injectedAtMs >= this.plan.limitMs + extensionMs) {
@@ -301,13 +308,15 @@ export class DrillRun {
       const mayHavePassed =
         this.failure === null && !this.operator.needsDiagnosis && observation.actions.length > 0;
       return observation.isMachineSlow === true && mayHavePassed
-        ? aborted(drillMessages.tooSlowForLimit({ limit }))
-        : notRecovered(drillMessages.timeLimitExceeded({ limit }));
+        ? this.#endingOf('aborted', drillMessages.tooSlowForLimit({ limit }))
+        : this.#endingOf('notRecovered', drillMessages.timeLimitExceeded({ limit }));
     }
     const { graceMs } = this.plan;
     const isIdle = this.#scriptFinishedAtMs !== null && this.success.heldSinceMs === null;
     const idleMs = isIdle ? observation.nowMs - (this.#scriptFinishedAtMs ?? 0) : 0;
-    return graceMs !== null && idleMs >= graceMs ? notRecovered(drillMessages.scriptIneffective) : null;
+    return graceMs !== null && idleMs >= graceMs
+      ? this.#endingOf('notRecovered', drillMessages.scriptIneffective)
+      : null;
   }
 
   /** A scripted operator starts only after the injection has completed. */
@@ -328,8 +337,8 @@ export class DrillRun {
       return [{ kind: 'command', sender, command: action.command, input: action.input }];
     if (action.kind !== 'failed') return [];
     if (sender === 'operator')
-      return this.#end(notRecovered(drillMessages.scriptFailed({ reason: action.reason })));
-    return this.#end(aborted(drillMessages.preparationFailed({ reason: action.reason })));
+      return this.#end(this.#endingOf('notRecovered', drillMessages.scriptFailed({ reason: action.reason })));
+    return this.#end(this.#endingOf('aborted', drillMessages.preparationFailed({ reason: action.reason })));
   }
 
   #handleResponse({ sender, nowMs, outcome }: Extract<RunInput, { kind: 'response' }>): readonly RunEffect[] {
@@ -338,7 +347,7 @@ export class DrillRun {
     else if (sender === 'preparation') this.#preparation.handleResponse(outcome);
     else {
       const problem = this.injection.handleResponse(sender, outcome, nowMs);
-      if (problem !== null) return this.#end(aborted(problem));
+      if (problem !== null) return this.#end(this.#endingOf('aborted', problem));
     }
     return [];
   }
@@ -352,6 +361,10 @@ export class DrillRun {
         ? incorrect
         : gradeDiagnosis(diagnosis, { expected, variables: this.#variables, observation: this.#observation });
     this.operator.submit({ atMs: nowMs, diagnosis, ...verdict });
+  }
+
+  #endingOf(kind: 'aborted' | 'notRecovered', reason: DisplayText): RunEnding {
+    return { kind, why: localTextOn(this.plan.request.drill.engines[0], reason) };
   }
 
   #end(ending: RunEnding): readonly RunEffect[] {

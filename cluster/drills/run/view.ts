@@ -77,7 +77,7 @@ export function runView(
     needsSetting: operator.needsSetting,
     diagnosisLeftMs: run.diagnosisLeftMs(nowMs),
     failure: run.failure,
-    failureDetail: unsafeProblems(visibleActions)[0] ?? null,
+    failureDetail: unsafeProblems(visibleActions, drill.engines[0])[0] ?? null,
     conditions: isReported && !unassisted ? [...run.success.conditions] : [],
     doctorPrice: operator.hasUsedDoctor ? 0 : prices.doctor,
     repairPrices: operator.repairPrices(actions),

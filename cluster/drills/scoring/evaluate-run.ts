@@ -3,11 +3,11 @@
 import type { DrillReport, DrillScore } from '#api/drills/drill-report.ts';
 import type { Diagnosis, LocalText, OperatorAction } from '#api/drills/drills.ts';
 import { isPlannedWork } from '#api/drills/incident-causes.ts';
+import type { EngineName } from '#api/engine/engines.ts';
 import { findingText } from '#api/findings/findings.ts';
-import { bilingual } from '#i18n/chinese.ts';
 import { reportMessages } from '#i18n/messages/report.en.ts';
 import { durationMs } from '../duration.ts';
-import { composeBilingual, withTextsOn } from '../localize.ts';
+import { composeOn, localTextOn } from '../localize.ts';
 import { votersOf } from '../members.ts';
 import { findMistakes } from '../mistakes/find-mistakes.ts';
 import { membersOfRoles } from '../roles.ts';
@@ -40,7 +40,7 @@ export function evaluateRun(played: RunRecord): DrillReport {
   const problems = failureReasons(record, { loss, consistency: consistencyOf(verdict) });
   const score = scoreRun(record, { moments, par, loss, problems });
   const isAborted = record.ending.kind === 'aborted';
-  return withTextsOn<DrillReport>(drill.engines[0], {
+  return {
     format: 3,
     engine: drill.engines[0],
     ...runMetadata(record),
@@ -82,14 +82,19 @@ export function evaluateRun(played: RunRecord): DrillReport {
       ...drillMetadata(record),
       accepted: drill.accepted.map((text) => resolveRoles(text, record)),
     },
-  });
+  };
 }
 
-function unmetAtEnd({ ending, unmetConditions, after }: RunRecord): Pick<DrillReport, 'unmet'> {
+function unmetAtEnd({ drill, ending, unmetConditions, after }: RunRecord): Pick<DrillReport, 'unmet'> {
   if (ending.kind !== 'notRecovered' || unmetConditions.length === 0) return {};
   const findings =
     after?.health.reasons.slice(0, findingsMax).map((finding) => findingText(finding, after.engine)) ?? [];
-  return { unmet: { conditions: unmetConditions.map(bilingual), findings: findings.map(bilingual) } };
+  return {
+    unmet: {
+      conditions: unmetConditions.map((text) => localTextOn(drill.engines[0], text)),
+      findings: findings.map((text) => localTextOn(drill.engines[0], text)),
+    },
+  };
 }
 
 function scoreRun(
@@ -109,6 +114,7 @@ function scoreRun(
   const isDisruptive = ({ disturbed }: OperatorAction) => disturbed.some((id) => economy.blast.includes(id));
   const isHarmful = (action: OperatorAction) => action.unsafe.length > 0 || isDisruptive(action);
   return computeScore({
+    engine: drill.engines[0],
     par,
     ...responseTimes(moments),
     alertDelayMs: alertDelayMs(record, moments),
@@ -284,36 +290,41 @@ function failureReasons(
 ): LocalText[] {
   const { ending, verdict, actions } = record;
   const problems: LocalText[] = ending.kind === 'recovered' ? [] : [ending.why];
-  if (record.failedCondition !== null) problems.push(bilingual(record.failedCondition));
+  if (record.failedCondition !== null)
+    problems.push(localTextOn(record.drill.engines[0], record.failedCondition));
   const needsDiagnosis = record.requiresDiagnosis && !record.autopilot && ending.kind !== 'aborted';
   if (needsDiagnosis && record.decision === undefined && !record.diagnoses.some(({ right }) => right))
-    problems.push(bilingual(reportMessages.notDiagnosed));
+    problems.push(localTextOn(record.drill.engines[0], reportMessages.notDiagnosed));
   const unverified =
     loss === null && ending.kind !== 'aborted' && !isCheckIncomplete(record)
       ? unknownLossReason(verdict)
       : null;
-  if (unverified !== null) problems.push(bilingual(unverified));
+  if (unverified !== null) problems.push(localTextOn(record.drill.engines[0], unverified));
   if (loss !== null && loss.excess > 0)
-    problems.push(bilingual(reportMessages.avoidableLoss({ count: loss.excess })));
+    problems.push(localTextOn(record.drill.engines[0], reportMessages.avoidableLoss({ count: loss.excess })));
   if (verdict?.application !== undefined && verdict.application.lostCount !== 0)
-    problems.push(bilingual(verdict.application.summary));
+    problems.push(localTextOn(record.drill.engines[0], verdict.application.summary));
   if (verdict !== null && verdict.phantom > 0)
-    problems.push(bilingual(reportMessages.phantomValues({ count: verdict.phantom })));
+    problems.push(
+      localTextOn(record.drill.engines[0], reportMessages.phantomValues({ count: verdict.phantom })),
+    );
   if (verdict !== null && verdict.duplicate > 0)
-    problems.push(bilingual(reportMessages.duplicateValues({ count: verdict.duplicate })));
+    problems.push(
+      localTextOn(record.drill.engines[0], reportMessages.duplicateValues({ count: verdict.duplicate })),
+    );
   if (consistency === 'inconsistent')
-    problems.push(bilingual(divergenceOf(verdict) ?? reportMessages.inconsistent));
-  return [...problems, ...unsafeProblems(actions)];
+    problems.push(localTextOn(record.drill.engines[0], divergenceOf(verdict) ?? reportMessages.inconsistent));
+  return [...problems, ...unsafeProblems(actions, record.drill.engines[0])];
 }
 
 /** Names each unsafe action with its first reason. A decisive step does not fail a run: its outcome does. */
-export function unsafeProblems(actions: RunRecord['actions']): LocalText[] {
+export function unsafeProblems(actions: RunRecord['actions'], engine: EngineName): LocalText[] {
   return actions.flatMap(({ text, unsafe }) =>
     unsafe
       .filter(({ kind }) => kind !== 'decisiveStep')
       .slice(0, 1)
       .map(({ why }) =>
-        composeBilingual((translate) =>
+        composeOn(engine, (translate) =>
           reportMessages.unsafeAction({ action: translate(text), reason: translate(why) }),
         ),
       ),

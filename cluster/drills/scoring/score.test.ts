@@ -7,6 +7,7 @@ const ms = fc.option(fc.integer({ min: 0, max: 10_000_000 }));
 const parMs = fc.integer({ min: 1, max: 600_000 });
 const count = fc.oneof(fc.constant(0), fc.integer({ min: 0, max: 200 }));
 const anyInput: fc.Arbitrary<ScoreInput> = fc.record({
+  engine: fc.constant('raft'),
   par: fc.record({ detectMs: parMs, locateMs: parMs, recoverMs: parMs }),
   recoverMs: ms,
   detectMs: ms,
@@ -45,6 +46,7 @@ const anyInput: fc.Arbitrary<ScoreInput> = fc.record({
 });
 
 const perfect: ScoreInput = {
+  engine: 'raft',
   par: { detectMs: 5_000, locateMs: 5_000, recoverMs: 20_000 },
   recoverMs: 5_000,
   setting: null,

@@ -2,18 +2,20 @@
  * Scores a run out of 100: safety 40, recovery 25, detection 15, availability 10, economy 10. Penalties
  * form a sixth, negative part. All points are integers, so the parts add up to the total.
  */
+
 import type { DrillScore, ParTimes, ScorePart, SkippedPrecaution } from '#api/drills/drill-report.ts';
 import { currentFormula } from '#api/drills/drill-report.ts';
 import { helpPrices, type LocalText, mistakePrices } from '#api/drills/drills.ts';
+import type { EngineName } from '#api/engine/engines.ts';
 import { durationText } from '#base/duration-text.ts';
-import { bilingual } from '#i18n/chinese.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
 import { reportMessages } from '#i18n/messages/report.en.ts';
-import { composeBilingual } from '../localize.ts';
+import { composeOn, localTextOn } from '../localize.ts';
 import type { Consistency } from './consistency.ts';
 
 export interface ScoreInput {
+  readonly engine: EngineName;
   readonly par: ParTimes;
   /** From the first symptom to recovery; null if the ensemble did not recover. */
   readonly recoverMs: number | null;
@@ -83,6 +85,14 @@ interface Reason {
   readonly actions?: readonly LocalText[];
 }
 
+/** A part of the score before its reasons are worded. The keys of `reasons` become their kinds. */
+interface Part {
+  readonly part: ScorePart['part'];
+  readonly of: number;
+  readonly points: number;
+  readonly reasons: Readonly<Record<string, Reason>>;
+}
+
 export function computeScore(input: ScoreInput): DrillScore {
   const others = [scoreRecovery(input), scoreDetection(input), scoreAvailability(input), scoreEconomy(input)];
   const parts = [scoreSafety(input, sumOf(others)), ...others];
@@ -92,8 +102,10 @@ export function computeScore(input: ScoreInput): DrillScore {
   return {
     formula: currentFormula,
     total: sum + penalties.points,
-    parts: penalties.reasons.length === 0 ? parts : [...parts, penalties],
-    cappedBy: cap && bilingual(cap.why),
+    parts: (penalties.points === 0 ? parts : [...parts, penalties]).map((part) =>
+      wordPart(part, input.engine),
+    ),
+    cappedBy: cap && localTextOn(input.engine, cap.why),
     unsafePoints: input.unsafePoints,
   };
 }
@@ -115,7 +127,7 @@ function scoreCap(input: ScoreInput): Cap | null {
     : { maximum: failedMax, why: reportMessages.failedCap({ maximum: failedMax }) };
 }
 
-function scorePenalties(input: ScoreInput, sum: number, cap: Cap | null): ScorePart {
+function scorePenalties(input: ScoreInput, sum: number, cap: Cap | null): Part {
   const prices = helpPrices(input.unassisted);
   const reasons: [string, Reason][] = [];
   let remaining = sum;
@@ -158,7 +170,7 @@ function scorePenalties(input: ScoreInput, sum: number, cap: Cap | null): ScoreP
 }
 
 /** `otherPoints` is the sum of the other parts. */
-function scoreSafety(input: ScoreInput, otherPoints: number): ScorePart {
+function scoreSafety(input: ScoreInput, otherPoints: number): Part {
   const { consistency, phantoms, unsafePoints } = input;
   const isConsistent =
     consistency === 'consistent' || (input.isCheckIncomplete && consistency !== 'inconsistent');
@@ -198,7 +210,7 @@ function scoreLoss({ lost, lossPenalty, excessLoss, isCheckIncomplete }: ScoreIn
   return award(20 - lossPenalty, 20, message({ count: lost }));
 }
 
-function scoreRecovery({ recoverMs, par, untimedBecause }: ScoreInput): ScorePart {
+function scoreRecovery({ recoverMs, par, untimedBecause }: ScoreInput): Part {
   if (recoverMs !== null && untimedBecause !== null)
     return buildPart('recovery', 25, { recoveryTime: award(25, 25, untimedBecause) });
   return buildPart('recovery', 25, {
@@ -209,7 +221,7 @@ function scoreRecovery({ recoverMs, par, untimedBecause }: ScoreInput): ScorePar
   });
 }
 
-function scoreDetection(input: ScoreInput): ScorePart {
+function scoreDetection(input: ScoreInput): Part {
   const { detectMs, locateMs, falseAlarms, alertDelayMs, setting, par, recoverMs } = input;
   if (!input.requiresDiagnosis && recoverMs !== null)
     return buildPart('detection', 15, { diagnosisTime: award(15, 15, reportMessages.noDiagnosisRequired) });
@@ -244,7 +256,7 @@ function scoreSetting({ name: setting, isNamed }: NonNullable<ScoreInput['settin
     : award(0, settingPoints, drillMessages.settingNotNamed({ setting }));
 }
 
-function scoreAvailability({ recoverMs, avoidableDowntime: seconds }: ScoreInput): ScorePart {
+function scoreAvailability({ recoverMs, avoidableDowntime: seconds }: ScoreInput): Part {
   return buildPart('availability', 10, {
     downtime:
       recoverMs === null
@@ -257,7 +269,7 @@ function scoreAvailability({ recoverMs, avoidableDowntime: seconds }: ScoreInput
   });
 }
 
-function scoreEconomy(input: ScoreInput): ScorePart {
+function scoreEconomy(input: ScoreInput): Part {
   const { recoverMs, unnecessaryActions: count, unmatchedActions, disruptedMembers } = input;
   // Otherwise doing nothing would earn full points.
   if (recoverMs === null)
@@ -302,20 +314,17 @@ function deductFalseAlarms(reason: Reason, count: number): Reason {
       );
 }
 
-/** The keys of `reasons` become their kinds. */
-function buildPart(
-  name: ScorePart['part'],
-  of: number,
-  reasons: Readonly<Record<string, Reason>>,
-): ScorePart {
+function buildPart(part: Part['part'], of: number, reasons: Part['reasons']): Part {
+  return { part, of, points: sumOf(Object.values(reasons)), reasons };
+}
+
+function wordPart({ reasons, ...part }: Part, engine: EngineName): ScorePart {
   return {
-    part: name,
-    of,
-    points: sumOf(Object.values(reasons)),
+    ...part,
     reasons: Object.entries(reasons).map(([kind, { why, actions = [], ...points }]) => ({
       kind,
       ...points,
-      why: withActions(why, actions),
+      why: withActions(why, actions, engine),
     })),
   };
 }
@@ -324,9 +333,9 @@ function sumOf(items: readonly { readonly points: number }[]): number {
   return items.reduce((sum, { points }) => sum + points, 0);
 }
 
-function withActions(result: DisplayText, actions: readonly LocalText[]): LocalText {
-  if (actions.length === 0) return bilingual(result);
-  return composeBilingual((translate) => {
+function withActions(result: DisplayText, actions: readonly LocalText[], engine: EngineName): LocalText {
+  if (actions.length === 0) return localTextOn(engine, result);
+  return composeOn(engine, (translate) => {
     const names = [...new Set(actions.map(translate))];
     const list = names.join(translate(reportMessages.actionSeparator));
     return reportMessages.withActions({ result, actions: list, count: names.length });

@@ -17,7 +17,7 @@ import { repairPrice } from '#drills/actions/repair-price.ts';
 import { ZnodeChanges } from '#drills/actions/znode-changes.ts';
 import { drillPropertiesOf, isScoredCommand } from '#drills/command-properties.ts';
 import type { Drill } from '#drills/drill-file.ts';
-import { composeBilingual } from '#drills/localize.ts';
+import { composeOn } from '#drills/localize.ts';
 import { memberOf } from '#drills/members.ts';
 import type { Observation } from '#drills/observation.ts';
 import { describeCheck } from '#drills/run/record.ts';
@@ -163,7 +163,7 @@ export class ActionRecorder implements CommandInterceptor {
     const isRuledOut = repair !== null && this.#options.drill.refusedRepairs.includes(repair.component);
     const outcome = isRuledOut ? fail(drillsErrors.repairRuledOut()) : await this.run(name, run);
     if (outcome.ok) this.#options.copies.recordCommand(name, input, outcome.value);
-    if (outcome.ok) this.#recordCheck(describeCheck(name, input));
+    if (outcome.ok) this.#recordCheck(describeCheck(this.#options.drill.engines[0], name, input));
     const foundNothing = outcome.ok && emptyRepair.safeParse(outcome.value).success;
     if (context === null || (foundNothing && !this.#options.unassisted)) return outcome;
     const action = assessAction(
@@ -238,7 +238,9 @@ export class ActionRecorder implements CommandInterceptor {
 }
 
 function inShell(action: LocalText | DisplayText): LocalText {
-  return composeBilingual((translate) => zookeeperDrillsMessages.inShell({ action: translate(action) }));
+  return composeOn('zookeeper', (translate) =>
+    zookeeperDrillsMessages.inShell({ action: translate(action) }),
+  );
 }
 
 /** A removal of files that have a copy is a move. */

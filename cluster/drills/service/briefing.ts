@@ -96,7 +96,7 @@ export function buildDrillBriefing(
     hasAutopilot: drill.autopilot !== undefined,
     spoilers: spoilers
       ? {
-          method: drill.method.map(describeMethodStep),
+          method: drill.method.map((step) => describeMethodStep(step, drill.engines[0])),
           answer: { members: drill.diagnosis.answer.members, cause: drill.diagnosis.answer.cause },
           accepted: drill.accepted,
           unsafe: drill.unsafe.map(({ why }): LocalText => why),

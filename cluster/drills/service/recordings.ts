@@ -5,7 +5,7 @@ import type { Outcome } from '#api/errors.ts';
 import type { RecordedFailure } from '#api/history/accounts.ts';
 import type { DrillMark } from '#api/history/recording.ts';
 import { fail, ok } from '#base/result.ts';
-import { composeBilingual } from '#drills/localize.ts';
+import { composeOn } from '#drills/localize.ts';
 import { reportEvents } from '#drills/report/events.ts';
 import { toWallTime } from '#drills/sleep.ts';
 import { readFailures, readOutline, readPart } from '#features/practice/recording/recording-file.ts';
@@ -55,6 +55,6 @@ function markersOf(report: DrillReport): DrillMark[] {
     atMs: Math.round(toWallTime(injectedAtMs + atMs, report.sleeps ?? [])),
     kind,
     // A marker's label is plain text.
-    text: composeBilingual((translate) => translate(text).replaceAll('`', '')),
+    text: composeOn(report.engine, (translate) => translate(text).replaceAll('`', '')),
   }));
 }

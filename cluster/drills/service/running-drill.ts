@@ -14,6 +14,7 @@ import type { Stop } from '#base/scope.ts';
 import { deferred } from '#control/supervisor/deferred.ts';
 import type { Drill } from '#drills/drill-file.ts';
 import { deleteLogsCommand } from '#drills/drill-steps.ts';
+import { localTextOn } from '#drills/localize.ts';
 import { isDown, quorumOf, votersOf } from '#drills/members.ts';
 import type { Observation } from '#drills/observation.ts';
 import { membersOfRoles } from '#drills/roles.ts';
@@ -25,7 +26,6 @@ import { runView } from '#drills/run/view.ts';
 import type { RunEnding, RunRecord } from '#drills/scoring/run-record.ts';
 import type { Variables } from '#drills/variables.ts';
 import { encodeRecording } from '#features/practice/recording/recording-file.ts';
-import { bilingual } from '#i18n/chinese.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { drillsErrors, drillsMessages } from '#i18n/messages/drills.en.ts';
 import { ActionRecorder } from './action-recorder.ts';
@@ -280,7 +280,10 @@ export class RunningDrill {
 
   abort(reason: DisplayText): void {
     this.#interruption.abort();
-    this.dispatch({ kind: 'stopped', why: typeof reason === 'string' ? reason : bilingual(reason) });
+    this.dispatch({
+      kind: 'stopped',
+      why: typeof reason === 'string' ? reason : localTextOn(this.#run.plan.request.drill.engines[0], reason),
+    });
   }
 
   /** Kills all processes without waiting. The next start removes the files. */

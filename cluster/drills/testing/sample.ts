@@ -173,8 +173,19 @@ export const cleanVerdict: WorkloadVerdict = {
 /** A 3 s outage: declared at 3 s, diagnosed at 7 s, recovered at 9 s. */
 export function recordWith(changes: Partial<RunRecord> = {}): RunRecord {
   const correctDiagnosis = { members: [1], cause: 'processTerminated' } as const;
+  const range = { fromMs: startedWallMs, toMs: startedWallMs + 70_000 };
   return {
     run: 'r1',
+    lanes: {
+      ...range,
+      recorded: range,
+      engine: 'raft',
+      writes: [],
+      members: [],
+      clients: [],
+      marks: [],
+      isCoarse: false,
+    },
     drill: sampleDrill,
     roles: sampleRoles,
     operator: 'person',

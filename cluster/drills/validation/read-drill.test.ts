@@ -32,7 +32,9 @@ describe('reading a drill', () => {
     const { title, ...rest } = minimalDrillFile;
     expect(problemsOf(stringify(rest))).toEqual(['my.yaml:1:1: title: This field is required.']);
     expect(problemsOf(stringify({ titel: title, ...rest }))).toEqual([
-      expect.stringMatching(/^my\.yaml:1:1: titel: Unknown field "titel"\. Valid values: title, id, /),
+      expect.stringMatching(
+        /^my\.yaml:1:1: titel: Unknown field "titel"\. Valid values: title, format, id, /,
+      ),
     ]);
   });
 

@@ -112,8 +112,8 @@ export function DrillReplay({ run, atMs: routeMs }: { readonly run: string; read
   );
 }
 
-function useStoryMarks({ outline, last }: Replay): readonly Mark[] {
-  const localText = useLocalText(last?.ensemble.view?.engine);
+function useStoryMarks({ outline }: Replay): readonly Mark[] {
+  const localText = useLocalText();
   return useMemo(
     () =>
       (outline?.story ?? []).map(({ atMs, kind, text }) => ({

@@ -106,7 +106,7 @@ export function sampleInput(
     'backup.restore': { backup: null, upTo: zxid },
     'log.read': { from: null },
     'log.search': { filter: {}, data: undefined },
-    'log.find': { place: { kind: 'zxid', zxid } },
+    'log.find': { position: { kind: 'zxid', zxid } },
     'serverFile.copyAside': { path: 'data' },
     'serverFile.copyFrom': { path: 'data/version-2', from: other },
     'serverFile.set': random.pick([

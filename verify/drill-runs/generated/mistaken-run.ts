@@ -2,7 +2,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DrillReport, Mistake } from '#api/drills/drill-report.ts';
 import { textIn } from '#api/drills/drills.ts';
-import { localTextOn } from '#api/engine/member-noun.ts';
 import { createSeededRandom, type SeededRandom } from '#base/seeded-random.ts';
 import { describeOperatorAction } from '#drills/actions/describe-action.ts';
 import { isScoredCommand } from '#drills/command-properties.ts';
@@ -87,7 +86,7 @@ export async function playMistakenRun(started: StartedDrillRun, seed: string): P
     const ensemble = instance.supervisor.view();
     const input = resolveVariables(args, variables, run.lastObservation ?? { ensemble, before: null });
     const text = describeOperatorAction({ command, input, outcome: 'done', problem: null }, ensemble)?.text;
-    return textIn(localTextOn(ensemble.engine, text ?? command), 'en');
+    return textIn(text ?? command, 'en');
   };
   const periods: { fromMs: number; toMs: number }[] = [];
   const first = plan.steps.findIndex((step, at) => step !== run.drill.operators.reference[at]);

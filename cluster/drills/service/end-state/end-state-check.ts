@@ -2,6 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import type { EndState } from '#api/drills/drill-report.ts';
+import type { LocalText } from '#api/drills/drills.ts';
 import type { EnsembleView, MemberView } from '#api/ensemble/ensemble.ts';
 import type { FaultRecord } from '#api/faults/faults.ts';
 import type { Supervisor } from '#app/supervisor.ts';
@@ -15,9 +16,9 @@ import {
   writeServerFile,
 } from '#control/drivers/zookeeper/server-directory.ts';
 import type { Drill } from '#drills/drill-file.ts';
+import { localTextOn } from '#drills/localize.ts';
 import type { Observation } from '#drills/observation.ts';
 import type { RequestCounts } from '#features/shared/workload/messages.ts';
-import { bilingual } from '#i18n/chinese.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { endStateMessages as messages } from '#i18n/messages/end-state.en.ts';
 import { reportMessages } from '#i18n/messages/report.en.ts';
@@ -52,10 +53,6 @@ const answersMax = 150;
 const sessionsMax = 20;
 const syntaxCheckTimeoutMs = 10_000;
 
-const harmOf = (kind: Harm['kind'], ...texts: readonly DisplayText[]): Findings => ({
-  harm: texts.map((what) => ({ kind, what: bilingual(what), ...subjectsOf(what) })),
-});
-
 /** A message names its subjects in parameters. Members and znodes are lists with commas. */
 function subjectsOf(text: DisplayText): Pick<Harm, 'members' | 'path' | 'folder'> {
   const {
@@ -70,9 +67,6 @@ function subjectsOf(text: DisplayText): Pick<Harm, 'members' | 'path' | 'folder'
     ...(folder !== undefined && { folder: String(folder) }),
   };
 }
-
-const unknownBecause = (reason: DisplayText): Findings => ({ unknown: [bilingual(reason)] });
-const untested = (reason: DisplayText) => unknownBecause(messages.restartUnknown({ reason }));
 
 export function mergeEndStates(parts: readonly Findings[]): EndState {
   return {
@@ -140,12 +134,14 @@ export class EndStateCheck {
       answersMin: 1,
       signal,
     });
-    return failing === null ? unknownBecause(messages.tooFewRequests) : harmOf('service', ...failing);
+    return failing === null
+      ? this.#unknownBecause(messages.tooFewRequests)
+      : this.#harmOf('service', ...failing);
   }
 
   /** Names the changed settings of a run without a recovery, whose servers are not judged. */
   listSettings(): Findings {
-    return { differences: this.#settingChanges().map(({ text }) => bilingual(text)) };
+    return { differences: this.#settingChanges().map(({ text }) => this.#word(text)) };
   }
 
   /** Call it before the workload stops, because the workload then deletes its znodes. */
@@ -154,20 +150,24 @@ export class EndStateCheck {
     faults: readonly FaultRecord[] = [],
   ): Promise<Findings> {
     const before = this.#baseline;
-    if (before === null) return unknownBecause(messages.noBaseline);
-    if (!before.ok) return unknownBecause(messages.treeUnknown({ reason: before.error }));
+    if (before === null) return this.#unknownBecause(messages.noBaseline);
+    if (!before.ok) return this.#unknownBecause(messages.treeUnknown({ reason: before.error }));
     const after = await this.#withClient((client) => this.#readTree(client));
-    if (!after.ok) return unknownBecause(messages.treeUnknown({ reason: after.error }));
+    if (!after.ok) return this.#unknownBecause(messages.treeUnknown({ reason: after.error }));
     const compare = (tree: TreeState) => ({ ...run, before: before.value, after: tree, drill: this.#drill });
     const comparison = compare(after.value);
     const quotas = pathsWithQuota(after.value).filter((path) => !pathsWithQuota(before.value).includes(path));
     const needlessChanges = quotas.map((path) =>
-      bilingual(messages.quotaSet({ path: escapeControls(path) })),
+      this.#word(messages.quotaSet({ path: escapeControls(path) })),
     );
     return mergeEndStates([
       await this.#attributeHarm(findTreeHarm(comparison), (tree) => findTreeHarm(compare(tree))),
-      harmOf('cause', ...findActiveCauses(comparison, faults)),
-      { needlessChanges, differences: listTreeChanges(comparison).map(bilingual), isTreeCompared: true },
+      this.#harmOf('cause', ...findActiveCauses(comparison, faults)),
+      {
+        needlessChanges,
+        differences: listTreeChanges(comparison).map((text) => this.#word(text)),
+        isTreeCompared: true,
+      },
     ]);
   }
 
@@ -186,11 +186,11 @@ export class EndStateCheck {
       if (tree.ok) (harmIn(tree.value).length === 0 ? intact : harmed).push(member.id);
     }
     return harmed.length > 0 && intact.length >= majorityOf(members.length)
-      ? harmOf(
+      ? this.#harmOf(
           'service',
           reportMessages.membersDiverged({ members: harmed.join(', '), count: harmed.length }),
         )
-      : harmOf('znodes', ...harm);
+      : this.#harmOf('znodes', ...harm);
   }
 
   /** Call it while the workload runs, and before a healed fault restores any file. */
@@ -212,11 +212,26 @@ export class EndStateCheck {
       ...findings,
       ...javaEnv,
       ...this.#checkVolumes(),
-      harmOf('membership', ...lists),
-      membership ? { harm: [{ kind: 'membership', what: bilingual(membership) }] } : {},
-      harmOf('settings', ...judged('unsafe')),
-      { needlessChanges: judged('needless').map(bilingual), differences: judged('allowed').map(bilingual) },
+      this.#harmOf('membership', ...lists),
+      membership ? { harm: [{ kind: 'membership', what: this.#word(membership) }] } : {},
+      this.#harmOf('settings', ...judged('unsafe')),
+      {
+        needlessChanges: judged('needless').map((text) => this.#word(text)),
+        differences: judged('allowed').map((text) => this.#word(text)),
+      },
     ]);
+  }
+
+  #word(text: DisplayText): LocalText {
+    return localTextOn(this.#drill.engines[0], text);
+  }
+
+  #harmOf(kind: Harm['kind'], ...texts: readonly DisplayText[]): Findings {
+    return { harm: texts.map((what) => ({ kind, what: this.#word(what), ...subjectsOf(what) })) };
+  }
+
+  #unknownBecause(reason: DisplayText): Findings {
+    return { unknown: [this.#word(reason)] };
   }
 
   #settingChanges(): readonly SettingChange[] {
@@ -228,13 +243,13 @@ export class EndStateCheck {
     const scan = await this.#supervisor.recovery.scan();
     if (!scan.ok)
       return {
-        findings: [unknownBecause(messages.filesUnknown({ reason: scan.error.what }))],
+        findings: [this.#unknownBecause(messages.filesUnknown({ reason: scan.error.what }))],
         reordered: [],
       };
     const findings = members.flatMap(({ id: member, process, report }) => {
       const files = scan.value.members.find((it) => it.member === member);
       const reason = files && report && process.kind === 'up' ? findDataProblem(files, report.zxid) : null;
-      return reason === null ? [] : harmOf('restart', messages.filesIncomplete({ member, reason }));
+      return reason === null ? [] : this.#harmOf('restart', messages.filesIncomplete({ member, reason }));
     });
     const reordered = scan.value.members
       .filter((files) =>
@@ -255,7 +270,7 @@ export class EndStateCheck {
       const folder = findVolatileFolder(folders, dataFolder);
       return folder === undefined
         ? []
-        : harmOf('restart', messages.volatileData({ member, folder: escapeControls(folder) }));
+        : this.#harmOf('restart', messages.volatileData({ member, folder: escapeControls(folder) }));
     });
   }
 
@@ -271,9 +286,9 @@ export class EndStateCheck {
       });
       const member = directory.id;
       if (error !== undefined)
-        return unknownBecause(messages.javaEnvUnknown({ member, reason: error.message }));
+        return this.#unknownBecause(messages.javaEnvUnknown({ member, reason: error.message }));
       const reason = escapeControls(stderr.split('\n')[0] ?? '').replaceAll('`', "'");
-      return status === 0 ? [] : harmOf('restart', messages.javaEnvInvalid({ member, reason }));
+      return status === 0 ? [] : this.#harmOf('restart', messages.javaEnvInvalid({ member, reason }));
     });
   }
 
@@ -281,7 +296,7 @@ export class EndStateCheck {
     if (
       [this.#drill.ensemble, this.#supervisor.view()].every(({ settings }) => settings.elections === 'manual')
     )
-      return unknownBecause(messages.manualElections);
+      return this.#unknownBecause(messages.manualElections);
     const before = await this.#withClient((client) => this.#readTree(client));
     const members = this.#supervisor.view().members.filter(({ process }) => process.kind === 'up');
     const ids = members.map(({ id }) => id);
@@ -293,10 +308,11 @@ export class EndStateCheck {
     const restartAll = () =>
       this.#supervisor.workload.whilePaused(() => restartMembers(this.#supervisor, ids, signal));
     const restart = await restartAll();
-    if (restart.kind === 'unknown') return untested(restart.reason);
+    if (restart.kind === 'unknown')
+      return this.#unknownBecause(messages.restartUnknown({ reason: restart.reason }));
     const result =
       restart.kind === 'failed'
-        ? harmOf('restart', ...restart.reasons)
+        ? this.#harmOf('restart', ...restart.reasons)
         : await this.#checkRestarted(members, { before, isSlow: restart.isSlow, signal });
     if (result.harm?.length && running.length > 0) {
       // The clients' history can be verified only on working servers. That check reports those that stay unreadable.
@@ -321,11 +337,13 @@ export class EndStateCheck {
       signal,
     }: { readonly before: Tree; readonly isSlow: boolean; readonly signal: AbortSignal },
   ): Promise<Findings> {
-    if (!before.ok) return untested(before.error);
+    if (!before.ok) return this.#unknownBecause(messages.restartUnknown({ reason: before.error }));
     const { clients, operationsPerSecond } = this.#drill.workload;
     const sessions = Math.min(sessionsMax, Math.ceil(clients / members.length));
     const unlessSlow = (reason: DisplayText) =>
-      isSlow || signal.aborted ? untested(reason) : harmOf('restart', reason);
+      isSlow || signal.aborted
+        ? this.#unknownBecause(messages.restartUnknown({ reason }))
+        : this.#harmOf('restart', reason);
     const findLoss = async (client: ZkClient) => {
       const after = await this.#readTree(client);
       return after.ok ? ok(findRestartLoss(before.value, after.value)) : after;
@@ -345,15 +363,20 @@ export class EndStateCheck {
       if (loss.value === null) return [];
       const { reordered } = await this.#checkFiles(this.#supervisor.view());
       return reordered.length > 0
-        ? unknownBecause(messages.loggedOutOfOrder({ member: reordered.join(', ') }))
-        : harmOf('restart', messages.notUsable({ member: member.id, reason: loss.value }));
+        ? this.#unknownBecause(messages.loggedOutOfOrder({ member: reordered.join(', ') }))
+        : this.#harmOf('restart', messages.notUsable({ member: member.id, reason: loss.value }));
     });
     const unreadable = (await Promise.all(reads)).flat();
     // The clients report once a second, so their next report can still include answers from before the restart.
     const since = await nextCounts(() => this.#supervisor.workload.requestCounts);
     const answersMin = Math.min(answersMax, requestSeconds * operationsPerSecond);
     const failing = await this.#findFailingRequests({ since, answersMin, signal });
-    const findings = [...unreadable, ...(failing?.map(unlessSlow) ?? [untested(messages.tooFewRequests)])];
+    const findings = [
+      ...unreadable,
+      ...(failing?.map(unlessSlow) ?? [
+        this.#unknownBecause(messages.restartUnknown({ reason: messages.tooFewRequests })),
+      ]),
+    ];
     return mergeEndStates([...findings, { hasRestarted: findings.length === 0 }]);
   }
 

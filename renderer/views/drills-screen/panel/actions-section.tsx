@@ -1,7 +1,7 @@
 /** Live list of operator actions. Unsafe and charged ones are marked. */
 import { type DrillRunView, textIn } from '#api/drills/drills.ts';
 import { stopwatch } from '#renderer/format/time.ts';
-import { useEngine, useTranslate } from '#renderer/i18n/language-context.tsx';
+import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
 import { CodeText } from '../../shared/text/code-text.tsx';
 import { ServerText } from '../../shared/text/server-text.tsx';
@@ -10,7 +10,7 @@ import { Section } from './section.tsx';
 
 export function ActionsSection({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const localText = useLocalText(useEngine());
+  const localText = useLocalText();
   const isManual = run.operator === 'person';
   // The notice at the top of the panel gives the reason for the first unsafe action.
   const explained = run.failureDetail && run.actions.find(({ unsafe }) => unsafe.length > 0)?.unsafe;

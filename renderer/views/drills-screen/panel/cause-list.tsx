@@ -2,17 +2,16 @@
 
 import { ChevronDown } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useId, useState } from 'react';
-import { causeLabels } from '#api/drills/cause-labels.ts';
 import type { Symptom } from '#api/drills/drills.ts';
 import type { IncidentCause } from '#api/drills/incident-causes.ts';
 import { skillOf } from '#api/drills/skills.ts';
 import { splitMembers } from '#drills/answers/read-answer.ts';
 import { readSymptom } from '#drills/answers/read-symptom.ts';
 import { searchCauses } from '#drills/answers/search-causes.ts';
+import { causesMessages } from '#i18n/messages/causes.en.ts';
 import { capitalize } from '#i18n/template.ts';
-import { useEngine, useTranslate } from '#renderer/i18n/language-context.tsx';
+import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { TextInput } from '#renderer/ui/field.tsx';
-import { useLocalText } from '../../shared/text/use-local-text.ts';
 import { skillLabels } from '../skill-labels.ts';
 
 export function CauseList(props: {
@@ -24,7 +23,7 @@ export function CauseList(props: {
   readonly onChoose: (cause: IncidentCause) => void;
 }) {
   const t = useTranslate();
-  const localText = useLocalText(useEngine());
+  const localize = useLocalize();
   const id = useId();
   const [words, setWords] = useState('');
   const [isOpen, setOpen] = useState(false);
@@ -68,7 +67,7 @@ export function CauseList(props: {
         placeholder={t('causes.search')}
         maxLength={200}
         className="w-full pr-7"
-        value={props.cause === null ? words : capitalize(localText(causeLabels[props.cause]))}
+        value={props.cause === null ? words : capitalize(localize(causesMessages[props.cause]))}
         onChange={({ target }) => {
           setWords(target.value);
           setMoved(undefined);
@@ -113,7 +112,7 @@ function Options(props: {
   readonly onChoose: (cause: IncidentCause) => void;
 }) {
   const t = useTranslate();
-  const localText = useLocalText(useEngine());
+  const localize = useLocalize();
   const { id, causes, active } = props;
   useEffect(() => {
     for (const shown of [id, `${id}-${active}`])
@@ -146,7 +145,7 @@ function Options(props: {
               onClick={() => props.onChoose(cause)}
               className="flex cursor-pointer items-baseline justify-between gap-2 rounded px-1.5 py-1 hover:bg-hover aria-selected:bg-accent-soft"
             >
-              {capitalize(localText(causeLabels[cause]))}
+              {capitalize(localize(causesMessages[cause]))}
               <span aria-hidden className="text-2xs whitespace-nowrap text-ink-2">
                 {skill && t(skillLabels[skill])}
               </span>

@@ -2,7 +2,7 @@
 
 import type { DrillRunView } from '#api/drills/drills.ts';
 import { commandsForQuestion } from '#drills/course/lessons.ts';
-import { useEngine, useTranslate } from '#renderer/i18n/language-context.tsx';
+import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectEngine } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { CommandError } from '../../shared/commands/command-error.tsx';
@@ -32,7 +32,7 @@ export function DecisionSection({ run }: { readonly run: DrillRunView }) {
 
 export function Decision({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const localText = useLocalText(useEngine());
+  const localText = useLocalText();
   const { state, send } = useCommand('drill.decide');
   if (run.decision === undefined) return null;
   const { question, choices, made, answer = 0 } = run.decision;

@@ -1,11 +1,11 @@
 /** Diagnosis form and the results of earlier submissions. */
 
 import { Check, CircleDashed, X } from 'lucide-react';
-import { causeLabels } from '#api/drills/cause-labels.ts';
 import type { DrillRunView, SubmittedDiagnosis } from '#api/drills/drills.ts';
+import { causesMessages } from '#i18n/messages/causes.en.ts';
 import { capitalize } from '#i18n/template.ts';
 import { stopwatch } from '#renderer/format/time.ts';
-import { useEngine, useTranslate } from '#renderer/i18n/language-context.tsx';
+import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { useLocalText } from '../../shared/text/use-local-text.ts';
 import { DiagnosisForm } from './diagnosis-form.tsx';
@@ -13,7 +13,7 @@ import { Section } from './section.tsx';
 
 export function DiagnosisSection({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const localText = useLocalText(useEngine());
+  const localText = useLocalText();
   const isSolved = run.diagnoses.some(({ right }) => right);
   // The form's own hints replace the general question of an unassisted or surprise drill.
   const hasOwnQuestion = !run.unassisted && !run.isConcealed;
@@ -71,7 +71,7 @@ function verdictOf({
 
 export function DiagnosisResult({ submission }: { readonly submission: SubmittedDiagnosis }) {
   const t = useTranslate();
-  const localText = useLocalText(useEngine());
+  const localize = useLocalize();
   const { icon: Icon, color, label } = verdicts[verdictOf(submission)];
   const { members, cause, setting } = submission.diagnosis;
   return (
@@ -82,7 +82,7 @@ export function DiagnosisResult({ submission }: { readonly submission: Submitted
         <span className="ml-2 text-xs text-ink-3">{stopwatch(submission.atMs)}</span>
         <span className="block text-xs break-words text-ink-2">
           {members.length > 0 && `${members.join(', ')}: `}
-          {capitalize(localText(causeLabels[cause]))}
+          {capitalize(localize(causesMessages[cause]))}
           {setting !== undefined && ` (${setting})`}
         </span>
       </span>

@@ -4,7 +4,7 @@ import { PanelLeftClose } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import type { DrillRunView, TutorialStep } from '#api/drills/drills.ts';
 import { stopwatch } from '#renderer/format/time.ts';
-import { useEngine, useTranslate } from '#renderer/i18n/language-context.tsx';
+import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 import { selectIsLive } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
@@ -39,7 +39,7 @@ import { WalkthroughSection } from './walkthrough-section.tsx';
 
 export function DrillPanel({ run, onHide }: { readonly run: DrillRunView; readonly onHide: () => void }) {
   const t = useTranslate();
-  const localText = useLocalText(useEngine());
+  const localText = useLocalText();
   const live = useSelect(selectIsLive);
   useDrillTerminal(run);
   const notices = operatorNotices(run);
@@ -112,7 +112,7 @@ function DisconnectedNotice({ run }: { readonly run: string }) {
 
 function Sections({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const localText = useLocalText(useEngine());
+  const localText = useLocalText();
   const isManual = run.operator === 'person';
   // The question and its choices must be visible without scrolling.
   const isDeciding = Boolean(run.decision?.choices.length);
@@ -237,7 +237,7 @@ function operatorNotices({
 /** Says that the run can no longer be passed, or that only the diagnosis is missing. */
 function RunNotice({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const localText = useLocalText(useEngine());
+  const localText = useLocalText();
   if (!isTimerRunning(run)) return null;
   if (run.failure !== null)
     return (

@@ -3,7 +3,7 @@ import { BellOff, BellRing, Siren } from 'lucide-react';
 import { useState } from 'react';
 import { type DrillRunView, textIn } from '#api/drills/drills.ts';
 import { stopwatch } from '#renderer/format/time.ts';
-import { useEngine, useTranslate } from '#renderer/i18n/language-context.tsx';
+import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { Tag } from '#renderer/ui/tag.tsx';
@@ -16,7 +16,7 @@ import { Section } from './section.tsx';
 
 export function IncidentSection({ run }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const localText = useLocalText(useEngine());
+  const localText = useLocalText();
   const { isPlannedWork } = run;
   const { declaredMs } = run.moments;
   const reports = [...(run.symptoms === null ? [] : [run.symptoms]), ...run.updates];
@@ -50,7 +50,7 @@ export function IncidentSection({ run }: { readonly run: DrillRunView }) {
 
 function Alert({ run: { alert, isAlertResolved } }: { readonly run: DrillRunView }) {
   const t = useTranslate();
-  const localText = useLocalText(useEngine());
+  const localText = useLocalText();
   if (alert === null) return null;
   const Icon = isAlertResolved ? BellOff : BellRing;
   return (

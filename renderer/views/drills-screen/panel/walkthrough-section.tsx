@@ -3,7 +3,7 @@
 import { Circle, CircleCheck } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import type { DrillRunView, WalkthroughStep } from '#api/drills/drills.ts';
-import { useEngine, useTranslate } from '#renderer/i18n/language-context.tsx';
+import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { useLastTerminalTab, useOpenTerminal } from '../../frame/terminal/use-open-terminal.ts';
 import { CodeText } from '../../shared/text/code-text.tsx';
@@ -21,7 +21,7 @@ export function WalkthroughSection({
   readonly steps: readonly WalkthroughStep[];
 }) {
   const t = useTranslate();
-  const localText = useLocalText(useEngine());
+  const localText = useLocalText();
   const openTerminal = useOpenTerminal();
   const tab = useLastTerminalTab();
   const current = useRef<HTMLLIElement>(null);

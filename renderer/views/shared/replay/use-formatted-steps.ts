@@ -16,7 +16,7 @@ export function useFormattedSteps({
   const engine = last?.ensemble.view?.engine;
   const t = useEngineTranslate(engine);
   const summarize = useEventSummary(engine);
-  const localText = useLocalText(engine);
+  const localText = useLocalText();
   return useMemo(() => {
     const recorded = steps.map((step) => ({
       key: step.key,
