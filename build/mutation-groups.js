@@ -1,4 +1,4 @@
-// The folders that guard production and the tests that protect them, for `npm run mutations` and `npm test`.
+// The folders that guard production and the tests that protect them, for `npm run mutations`.
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { testFile, testSupportFile } from './layers.js';
@@ -52,7 +52,7 @@ export const groups = {
     tests: ['cluster/features/practice/account/recovery-outcome.test.ts'],
   },
   applications: { folders: ['cluster/features/practice/application-test'], tests: [] },
-  faults: { folders: ['cluster/engine/fault-injection'], tests: [] },
+  faults: { folders: ['cluster/engine/fault-injection', 'cluster/api/faults'], tests: [] },
   harm: { folders: ['cluster/drills/service/end-state'], tests: [] },
 };
 
