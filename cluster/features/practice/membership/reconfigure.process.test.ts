@@ -2,6 +2,7 @@ import { createServer } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Supervisor } from '#app/supervisor.ts';
 import { inEnglish } from '#base/testing/in-english.ts';
+import { readRecord } from '#control/supervisor/data-folder.ts';
 import { fakeMemberModule } from '#control/supervisor/testing/fake-member.js';
 import { freePorts } from '#control/supervisor/testing/free-ports.ts';
 import { TestEnsembles } from '#control/supervisor/testing/test-ensemble.ts';
@@ -29,12 +30,18 @@ describe('a reconfig', () => {
   it('adds members with the requested IDs and ports, and removes others', async () => {
     const supervisor = await ensembles.startHealthy();
     const five = await joiningMember(5, 'observer');
+    const three = membersOf(supervisor)[2];
     expect(await reconfigure(supervisor.changes, { ...emptyPlan, joining: [five], leaving: [3] })).toEqual({
       kind: 'done',
     });
     const { clientPort, peerPort } = five;
     expect(membersOf(supervisor)).toContainEqual({ id: 5, membership: 'learner', clientPort, peerPort });
     expect(membersOf(supervisor).map(({ id }) => id)).toEqual([1, 2, 5]);
+    expect(readRecord(supervisor.dataFolder)).toMatchObject({
+      value: {
+        removed: [{ member: 3, endpoints: { clientPort: three?.clientPort, peerPort: three?.peerPort } }],
+      },
+    });
     expect(await reconfigure(supervisor.changes, { ...emptyPlan, promoted: [5] })).toEqual({ kind: 'done' });
     expect(membersOf(supervisor).at(-1)?.membership).toBe('voter');
   });

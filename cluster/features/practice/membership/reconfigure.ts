@@ -29,8 +29,7 @@ export async function reconfigure(changes: MembershipService, plan: ReconfigPlan
 function requestsOf({ leaving, promoted, joining }: ReconfigPlan): readonly ChangeRequest[] {
   return [
     ...joining.map(
-      ({ role, ...endpoints }) =>
-        ({ kind: 'add', promote: role === 'participant', place: endpoints }) as const,
+      ({ role, ...endpoints }) => ({ kind: 'add', promote: role === 'participant', endpoints }) as const,
     ),
     ...promoted.map((id) => ({ kind: 'promote', member: id }) as const),
     ...leaving.map((id) => ({ kind: 'remove', member: id }) as const),

@@ -82,7 +82,7 @@ function tombstonesOf(
   if (incarnation === null) return [];
   const why = kind === 'remove' ? 'removed' : 'replaced';
   const ports =
-    existing === null ? {} : { place: { clientPort: existing.clientPort, peerPort: existing.peerPort } };
+    existing === null ? {} : { endpoints: { clientPort: existing.clientPort, peerPort: existing.peerPort } };
   return [{ member, incarnation, why, atMs, archive: archived, ...ports }];
 }
 
