@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { stringify } from 'yaml';
 import { minimalDrillFile } from '#drills/testing/sample.ts';
 import { formatDrillProblem } from '#drills/validation/problem.ts';
 import { readDrill, renamesInDrill } from '#drills/validation/read-drill.ts';
@@ -63,7 +62,7 @@ function read(text: string) {
   return result.ok ? result.value : result.error.map(formatDrillProblem);
 }
 
-const readWith = (changes: object) => read(stringify({ ...minimalDrillFile, ...changes }));
+const readWith = (changes: object) => read(JSON.stringify({ ...minimalDrillFile, ...changes }));
 
 it('reads both spellings of format 1 as the same drill', () => {
   expect(read(`format: 2${present}`)).toMatchObject({ format: 2, mode: 'manual', roles: { one: 'leader' } });

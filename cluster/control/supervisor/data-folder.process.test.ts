@@ -139,7 +139,7 @@ describe('the data folder', () => {
 
   it('is rejected if its format is newer', async () => {
     const dataFolder = ensembles.folder();
-    writeFileSync(join(dataFolder, 'ensemble.json'), JSON.stringify({ format: 3 }));
+    writeFileSync(join(dataFolder, 'ensemble.json'), JSON.stringify({ format: 99 }));
     expect(await ensembles.start({ dataFolder })).toMatchObject({
       ok: false,
       error: { code: 'newerFolder' },

@@ -245,7 +245,7 @@ describe.skipIf(isZooKeeperMissing)('faults on ZooKeeper', () => {
         );
       const before = files();
       const log = followLog(follower);
-      await inject(follower, { kind: 'misconfigure', what });
+      await inject(follower, { kind: 'misconfigure', setting: what });
       await expect.poll(log).toMatch(evidence);
       expect(
         unwrap(await supervisor.faults.repair({ component: 'configuration', member: follower })).mended,

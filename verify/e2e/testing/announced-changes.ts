@@ -21,7 +21,9 @@ export function isAnnounced(line: string, exists: (line: string) => boolean, dep
   const isRenamedAt = (start: number, end: number) => (successor: string) =>
     depth > 0 && isAnnounced(line.slice(0, start) + successor + line.slice(end), exists, depth - 1);
   return changes.some(({ name, pattern, successors }) =>
-    [...line.matchAll(pattern)].some(({ index }) => successors?.some(isRenamedAt(index, index + name.length)) ?? true),
+    [...line.matchAll(pattern)].some(
+      ({ index }) => successors?.some(isRenamedAt(index, index + name.length)) ?? true,
+    ),
   );
 }
 
