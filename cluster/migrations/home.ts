@@ -61,17 +61,10 @@ export function passwordsKind(sshOf: (connection: string) => string): StoredKind
   };
 }
 
-/** The header of version 1 identifies its cluster only by the addresses, each of which ends with the chroot. */
+/** The header of version 1 identifies its cluster only by the addresses. */
 export const undoHeaderKind: StoredKind = {
   field: 'version',
-  migrations: [
-    (header) =>
-      changeMapping(header, (fields) => {
-        const addresses = [fields['cluster']].flat();
-        const chroot = /\/.*/.exec(String(addresses[0]))?.[0] ?? '';
-        return { connection: addresses.join(','), chroot, knownZnodes: [], ...fields };
-      }),
-  ],
+  migrations: [(header) => withDefaults(header, { connection: null, chroot: null, knownZnodes: [] })],
 };
 
 /** The sets of ZooKeeper's jars that earlier versions downloaded, newest first. They need no second download. */

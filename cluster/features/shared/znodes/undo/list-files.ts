@@ -10,6 +10,7 @@ import { recognizeCluster } from '#features/shared/znodes/subtree/cluster-identi
 import type { TreeTarget } from '#features/shared/znodes/subtree/target.ts';
 import type { UndoFile, UndoFolder } from '#features/shared/znodes/undo/files/undo-folder.ts';
 import {
+  connectionOf,
   readHeader,
   type UndoHeader,
   type WriteSubject,
@@ -29,13 +30,14 @@ const filesPerTurn = 200;
 const hasAddress = ({ undoFolder }: UndoTarget, { cluster }: UndoHeader): boolean =>
   cluster.some((address) => undoFolder.addresses.includes(address));
 
-/** The paths of a file are relative to its chroot. */
-const hasChroot = (target: UndoTarget, header: UndoHeader): boolean => header.chroot === target.chroot;
+/** The paths of a file are relative to its chroot, which is also a part of its addresses. */
+const hasChroot = (target: UndoTarget, header: UndoHeader): boolean =>
+  header.chroot === null ? hasAddress(target, header) : header.chroot === target.chroot;
 
 /** A connection always lists the files that it saved. The address decides only if the tree does not. */
 function isListed(target: UndoTarget, { header, match }: FoundFile): boolean {
   if (match === 'same' || header.connection === target.name) return true;
-  return hasAddress(target, header) && match === 'unknown';
+  return hasAddress(target, header) && (match === 'unknown' || header.connection === null);
 }
 
 /** The header of a deletion of several subtrees, or of its undo, does not name them all. */
@@ -80,7 +82,7 @@ export function listUndoFiles(target: UndoTarget): Outcome<UndoList> {
       // Another process may have deleted the file meanwhile.
       const stat = statSync(file, { throwIfNoEntry: false });
       if (stat === undefined) return [];
-      const origin = { savedAtMs: header.savedAtMs, connection: header.connection, cluster: match };
+      const origin = { savedAtMs: header.savedAtMs, connection: connectionOf(header), cluster: match };
       return { id, ...undoSubject.parse(header), ...origin, sizeBytes: stat.size, file };
     });
     return ok({ writes, unreadable });
@@ -118,7 +120,7 @@ export async function findOwnFile(target: UndoTarget, id: string): Promise<UndoF
 }
 
 const foreignError = (id: string, header: UndoHeader) =>
-  bulkWriteErrors.foreignUndo({ id, connection: header.connection, servers: header.cluster.join(',') });
+  bulkWriteErrors.foreignUndo({ id, connection: connectionOf(header), servers: header.cluster.join(',') });
 
 /** Throws `Refusal` and system errors. */
 export function storedFile(folder: UndoFolder, id: string): UndoFile {

@@ -21,7 +21,7 @@ import type { Transfer } from '#features/shared/znodes/subtree/transfer.ts';
 import { Warnings } from '#features/shared/znodes/subtree/warnings.ts';
 import { childrenCreated, isSystemZnode } from '#features/shared/znodes/subtree/znode-facts.ts';
 import type { Reporter } from '#features/shared/znodes/tree-tasks.ts';
-import { digestOf } from '#features/shared/znodes/undo/files/undo-format.ts';
+import { connectionOf, digestOf } from '#features/shared/znodes/undo/files/undo-format.ts';
 import { bulkWriteMessages } from '#i18n/messages/bulk-write.en.ts';
 import { remoteTreeErrors } from '#i18n/messages/remote-tree.en.ts';
 import { LaterWrites } from './later-writes.ts';
@@ -86,7 +86,7 @@ export function undoTransfer(
       description: bulkWriteMessages.fromUndoFile({
         write: subjectText(header),
         time: new Date(header.savedAtMs).toISOString(),
-        connection: header.connection,
+        connection: connectionOf(header),
       }),
       undoing: {
         // The undo of a move is a move in the other direction.

@@ -383,7 +383,8 @@ describe('the cluster of a file', () => {
     );
     const moved = await content('/new');
     expect(await listed()).toMatchObject([{ id, operation: 'move', connection: '127.0.0.1:23001' }]);
-    expect(await undoTransfer(through('c', '127.0.0.1:23001/app'), { id }, reporter)).toMatchObject(refused);
+    for (const servers of ['127.0.0.1:23001/app', '127.0.0.1:23002'])
+      expect(await undoTransfer(through('c', servers), { id }, reporter)).toMatchObject(refused);
     expect(textsOf((await undo(target, id)).plan.difference)).toHaveProperty('undoUnknownCluster');
     expect([await content('/old'), await content('/new')]).toEqual([
       moved.map((line) => line.replace('new', 'old')),

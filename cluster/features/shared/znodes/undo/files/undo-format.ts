@@ -36,9 +36,9 @@ const undoHeader = undoSubject.extend({
   version: z.literal(2),
   /** The address of each server, with the chroot and any SSH destination. */
   cluster: z.array(z.string()),
-  /** The name of the connection that saved the file. */
-  connection: z.string(),
-  chroot: z.string(),
+  /** The name of the connection that saved the file. If these two are unknown, the file applies only at its addresses. */
+  connection: z.string().nullable(),
+  chroot: z.string().nullable(),
   /** The znodes by which the cluster is recognized. */
   knownZnodes: z.array(knownZnode),
   /** The values that the write puts below `to` are copies of those below `from`. */
@@ -110,6 +110,8 @@ const lineLengthMax = 96 * 1024 * 1024;
 export function digestOf(data: Uint8Array | null): string {
   return data === null ? 'null' : createHash('sha256').update(data).digest('base64').slice(0, 22);
 }
+
+export const connectionOf = ({ connection, cluster }: UndoHeader): string => connection ?? cluster.join(',');
 
 export function readHeader(file: string): Result<UndoHeader, DisplayText> {
   try {

@@ -8,7 +8,7 @@ import { errorText } from '#i18n/error.ts';
 import { type DisplayText, joinText } from '#i18n/message.ts';
 import { bulkWriteErrors, bulkWriteMessages } from '#i18n/messages/bulk-write.en.ts';
 import type { UndoFile, UndoFolder } from './undo-folder.ts';
-import { readHeader } from './undo-format.ts';
+import { connectionOf, readHeader } from './undo-format.ts';
 import type { UndoSize } from './undo-records.ts';
 
 type Preview = Pick<WriteImpact, 'undo'> & { readonly warnings: readonly TreeWarning[] };
@@ -80,6 +80,6 @@ export function describeFile({ id, file }: UndoFile): DisplayText {
   return bulkWriteMessages.undoFile({
     id,
     write: subjectText(header.value),
-    connection: header.value.connection,
+    connection: connectionOf(header.value),
   });
 }
