@@ -82,7 +82,7 @@ it('parses workload, backup and autopilot values with defaults', () => {
     problem: null,
     request,
     seconds: [],
-    totals: { acknowledged: 0, unknown: 0, refused: 0, reads: 0 },
+    totals: { acknowledged: 0, unknown: 0, refused: 0, failed: 0, reads: 0 },
     servers: null,
     historyFile: null,
   });

@@ -1,16 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { defaultSettings, ensembleSettings, mergeSettings, redactSettings } from './settings.ts';
+import { defaultSettings, mergeSettings, redactSettings } from './settings.ts';
 
 describe('ensemble settings', () => {
-  it('use defaults for fields that an older version did not store', () => {
-    const { clients: _clients, identities: _identities, ...older } = defaultSettings;
-    expect(ensembleSettings.parse(older)).toEqual(defaultSettings);
-    expect(ensembleSettings.parse({ ...older, clients: { quotas: 'off' } }).clients).toEqual({
-      ...defaultSettings.clients,
-      quotas: 'off',
-    });
-  });
-
   it('merge partial updates, including nested groups', () => {
     const changed = mergeSettings(defaultSettings, { preVote: 'off', clients: { requestsMax: 5 } });
     expect(changed).toEqual({

@@ -38,6 +38,7 @@ it('lists a closed connection with its backup and its unfinished repair, and doe
     state: 'serving',
     hasData: true,
     lastState,
+    folders: [],
   }));
   const incident = { id: 'a', title: 'Disk full', connection: 'orders', createdAtMs: noon, state: 'open' };
   scripted.server.responses.set('incident.list', [

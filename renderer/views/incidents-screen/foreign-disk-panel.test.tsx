@@ -6,7 +6,14 @@ import './incidents-screen.tsx';
 
 const incident = sampleIncident({
   latest: 'files',
-  servers: [1, 2, 3].map((id) => ({ id, label: `zk-${id}`, state: 'stopped', hasData: id > 1 })),
+  servers: [1, 2, 3].map((id) => ({
+    id,
+    label: `zk-${id}`,
+    state: 'stopped',
+    lastState: 'stopped',
+    folders: [],
+    hasData: id > 1,
+  })),
   plan: {
     kind: 'blocked',
     confirm: 'disk-1',

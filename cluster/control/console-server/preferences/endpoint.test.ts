@@ -58,7 +58,7 @@ it('keeps and reports every invalid file, and continues with defaults', async ()
 });
 
 it('does not overwrite the file of a newer version', async () => {
-  writeFileSync(preferencesFile, '{"format":2}');
+  writeFileSync(preferencesFile, '{"format":99}');
   expect(await (await request('{}')).text()).toContain('newer version');
-  expect(readFileSync(preferencesFile, 'utf8')).toBe('{"format":2}');
+  expect(readFileSync(preferencesFile, 'utf8')).toBe('{"format":99}');
 });

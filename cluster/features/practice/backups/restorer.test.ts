@@ -45,7 +45,12 @@ function createRestorer(script: (readonly JobMessage[])[]) {
   const environment = {
     ensembleStore: new EnsembleStore(
       dataFolder,
-      Object.assign(Object.create(null), { clusterId: 1, secret: '0'.repeat(64), members: [] }),
+      Object.assign(Object.create(null), {
+        engine: 'raft',
+        clusterId: 1,
+        secret: '0'.repeat(64),
+        members: [],
+      }),
     ),
     memberProcesses: Object.assign(Object.create(MemberProcesses.prototype), { get: () => null }),
     view: () => view,

@@ -12,7 +12,9 @@ it('opens an incident and a connection of version 0.10.0, which saved no observa
   const home = writeEvidence({});
   const input = readFileSync(join(import.meta.dirname, 'testing/incident-0.10.0.tar.gz'));
   execFileSync('tar', ['-xzf', '-'], { cwd: home, input, timeout: 30_000 });
-  const stored = JSON.parse(readFileSync(join(home, 'incident/incident.json'), 'utf8'));
+  const { version: _version, ...stored } = JSON.parse(
+    readFileSync(join(home, 'incident/incident.json'), 'utf8'),
+  );
   const opened = Incident.lock(join(home, 'incident'));
   assert(opened.ok);
   onTestFinished(() => opened.value.release());
