@@ -6,6 +6,7 @@ import type { ClientMessage } from '#api/messages.ts';
 import { unreachable } from '#base/assert.ts';
 import { consoleCommandsMax, consoleSubscriptionsMax } from '#base/limits.ts';
 import { fail } from '#base/result.ts';
+import { attachMessageKeys, restoreMessages } from '#i18n/envelope.ts';
 import { termText } from '#i18n/message.ts';
 import { serverMessages } from '#i18n/messages/server.en.ts';
 import type { Backend } from './backend.ts';
@@ -21,6 +22,11 @@ export interface ClientSession {
   /** The client has caught up with what was sent. */
   drained(): void;
   stop(): void;
+}
+
+/** The output as a client reads it from JSON, with its messages restored. */
+function asReceived(output: unknown): unknown {
+  return Object(restoreMessages(JSON.parse(JSON.stringify(attachMessageKeys({ output }))))).output;
 }
 
 export function createClientSession(options: {
@@ -50,7 +56,7 @@ export function createClientSession(options: {
     pendingCommands.delete(id);
     const outcome =
       executed.ok && options.validatesOutputs() && isCommandName(name)
-        ? validateOutput(name, JSON.parse(JSON.stringify(executed.value)))
+        ? validateOutput(name, asReceived(executed.value))
         : executed;
     if (outcome.ok) outbox.send({ kind: 'result', id, output: outcome.value });
     else outbox.send({ kind: 'failure', id, error: outcome.error });

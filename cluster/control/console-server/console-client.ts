@@ -34,7 +34,7 @@ export interface ConsoleClientOptions {
   readonly connectTimeoutMs: number;
   /** Overrides the timeout that each command declares. */
   readonly commandTimeoutMs?: number;
-  /** A client whose results are translated later passes `restoreMessages`. */
+  /** A client that translates or words the messages in its results passes `restoreMessages`. */
   readonly revive?: (json: unknown) => unknown;
 }
 
@@ -101,8 +101,7 @@ function connectOnce(options: ConsoleClientOptions, timeoutMs: number): Promise<
         kind: 'authenticate',
         token: options.token,
         protocol: protocolVersion,
-        // The server's validation of an output drops its message keys.
-        api: options.revive === undefined ? apiRevision : undefined,
+        api: apiRevision,
       }),
     );
     socket.on('message', (data) => {

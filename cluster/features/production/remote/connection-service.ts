@@ -23,6 +23,7 @@ import { invalidConnection } from '#features/production/connections/failures.ts'
 import { findConnectionBackups } from '#features/production/outage/backups/connection-backups.ts';
 import { checkSources } from '#features/production/outage/hosts/sources.ts';
 import { authorizeHosts } from '#features/shared/terminal/host-access.ts';
+import { restoreMessages } from '#i18n/envelope.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { remoteMessages } from '#i18n/messages/remote.en.ts';
 import { supervisorErrors } from '#i18n/messages/supervisor.en.ts';
@@ -277,7 +278,7 @@ export class ConnectionService implements ConnectionSource {
     if (instance === undefined || instance.pid === process.pid) return ok(null);
     const { url, token } = instance;
     const limits = { connectTimeoutMs: otherProcessTimeoutMs, commandTimeoutMs: otherProcessTimeoutMs };
-    const client = await connectConsole({ url, token, ...limits });
+    const client = await connectConsole({ url, token, ...limits, revive: restoreMessages });
     if (!client.ok)
       return fail(
         apiFailure('operationFailed', remoteMessages.consoleUnresponsive({ problem: client.error.why })),

@@ -12,6 +12,7 @@ import { connectConsole } from '#control/console-server/console-client.ts';
 import { readInstances } from '#control/console-server/instance-file.ts';
 import { cancelled, refusal } from '#features/shared/znodes/subtree/errors.ts';
 import type { Reporter } from '#features/shared/znodes/tree-tasks.ts';
+import { restoreMessages } from '#i18n/envelope.ts';
 import { remoteMessages } from '#i18n/messages/remote.en.ts';
 import { remoteTreeMessages as messages, remoteTreeErrors } from '#i18n/messages/remote-tree.en.ts';
 
@@ -27,7 +28,12 @@ export async function fetchTree(
     (candidate) => candidate.connection === connection,
   );
   if (instance === undefined) return fail(remoteTreeErrors.sourceClosed());
-  const connected = await connectConsole({ url: instance.url, token: instance.token, connectTimeoutMs });
+  const connected = await connectConsole({
+    url: instance.url,
+    token: instance.token,
+    connectTimeoutMs,
+    revive: restoreMessages,
+  });
   if (!connected.ok) {
     const what = remoteMessages.consoleUnresponsive({ problem: connected.error.why });
     return fail(refusal('sourceClosed', what, messages.sourceClosedAdvice));
