@@ -467,6 +467,7 @@ export const testPackages = [
   'electron-builder',
   '@electron/fuses',
   'vite',
+  'typescript',
   'unbash',
   'modern-tar',
   'string-width',

@@ -1,11 +1,15 @@
 /** Prepares text for shells and terminals. */
 
-/** A command starts after a backtick, a prompt, punctuation or indentation. Elsewhere "muster" is a name or a path. */
-const commandStart = /(?<=`|\$ |[:,;&{(] | {2})muster(?= [a-z-])/g;
+/** A command starts a text, or follows a backtick, a prompt, punctuation or indentation. Elsewhere "muster" is a name or a path. */
+const commandStart = /(?<=^|`|\$ |[:,;&{(] | {2})muster(?= [a-z{-])/g;
 
-/** Adapts the `muster …` commands in a message to the way Muster was installed. */
-export function withCommand(text: string, command: string): string {
-  return text.replace(commandStart, () => command);
+/**
+ * Adapts the `muster …` commands to the way Muster was installed. It is for Muster's own words: a template before its
+ * parameters are inserted, an authored page or a whole command. Text that a user or a server has written must not pass
+ * through it.
+ */
+export function withCommand(words: string, command: string): string {
+  return words.replace(commandStart, () => command);
 }
 
 /** Quotes one argument for a POSIX shell, if it needs quoting. */

@@ -32,7 +32,7 @@ it.each([
   ['recover links 2', 'muster fault repair links 2'],
   ['diagnose a:2181,b:2181', 'muster doctor --connection a:2181,b:2181'],
 ])('points from "%s" to "%s"', async (line, intended) => {
-  expect((await intendedCommand(line.split(' ')))?.todo).toContain(`\`${intended}\``);
+  expect(String((await intendedCommand(line.split(' ')))?.todo)).toContain(`\`${intended}\``);
 });
 
 it.each(['doctor', 'doctor ssh://a', 'diagnose docs', 'diagnose -', 'recover ssh://a'])(

@@ -1,18 +1,19 @@
 /** The layout of all help, and the overview that `muster --help` prints. */
 
 import { type Command, Help, type HelpConfiguration } from 'commander';
-import { wrap } from './shared/wrap.ts';
+import { muster } from './shared/wording.ts';
+import { keepingCommands, wrap } from './shared/wrap.ts';
 
 export const helpWidthMax = 100;
 
-/** Each description has its own line, because `muster` is replaced by a longer command in a source checkout. */
-const examples = `Examples:
+/** Each description has its own line, because the command is longer in a source checkout. */
+const examples = () => `Examples:
   Practise: take the first drill
-    $ muster drill run D01
+    $ ${muster()} drill run D01
   Inspect: open your cluster in the console
-    $ muster connect zk-1:2181,zk-2:2181,zk-3:2181
+    $ ${muster()} connect zk-1:2181,zk-2:2181,zk-3:2181
   Recover: repair it, one phase at a time
-    $ muster recover ssh://zk-1 ssh://zk-2 ssh://zk-3
+    $ ${muster()} recover ssh://zk-1 ssh://zk-2 ssh://zk-3
 `;
 
 /** `heal` and `repair` are listed under `fault`. */
@@ -41,6 +42,9 @@ The check command uses different exit codes; see its help.`;
 export const helpLayout = (): HelpConfiguration => ({
   helpWidth: Math.min(process.stdout.columns || helpWidthMax, helpWidthMax),
   minWidthToWrap: 20,
+  boxWrap(this: Help, text, width) {
+    return keepingCommands(text, (kept) => Help.prototype.boxWrap.call(this, kept, width));
+  },
 });
 
 /** Commander does not wrap the text that follows the options. Indented lines, such as examples, are left alone. */
@@ -63,7 +67,7 @@ export function addOverview(program: Command): void {
   program
     .commandsGroup('Help:')
     .helpCommand(true)
-    .addHelpText('before', examples)
+    .addHelpText('before', examples())
     .addHelpText('after', exitCodes)
     .configureHelp({
       ...helpLayout(),

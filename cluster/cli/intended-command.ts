@@ -1,7 +1,9 @@
 /** Points to the right one of `doctor`, `diagnose` and `recover`, whose names are easy to confuse. */
 import { existsSync } from 'node:fs';
 import { shellQuote } from '#base/command-text.ts';
+import type { DisplayText } from '#i18n/message.ts';
 import { type CliFailure, usageFailure } from './shared/outcome.ts';
+import { cliMessage } from './shared/wording.ts';
 
 const purposes = new Map([
   ['doctor', 'The doctor command checks a running ensemble.'],
@@ -21,21 +23,21 @@ export async function intendedCommand([name = '', ...rest]: readonly string[]): 
   return advice === null ? null : usageFailure(purpose, advice);
 }
 
-async function adviceFor(name: string, operands: readonly string[]): Promise<string | null> {
+async function adviceFor(name: string, operands: readonly string[]): Promise<DisplayText | null> {
   const [first] = operands;
   if (first === undefined) return null;
   const line = operands.map(shellQuote).join(' ');
   const isFile = first === '-' || existsSync(first);
   if (isHost(first) || (name === 'diagnose' && isFile)) return null;
-  const diagnose = `To find the cause, run \`muster diagnose ${line}\`.`;
+  const diagnose = cliMessage`To find the cause, run \`muster diagnose ${line}\`.`;
   if (isFile)
     return name === 'doctor'
       ? diagnose
-      : `${diagnose} To combine copies of the data, run \`muster recover --from ${line}\`.`;
+      : cliMessage`${diagnose} To combine copies of the data, run \`muster recover --from ${line}\`.`;
   if (/^[^\s/]+:\d+$/.test(first))
-    return `To check this cluster, run \`muster doctor --connection ${shellQuote(operands.join(','))}\`.`;
+    return cliMessage`To check this cluster, run \`muster doctor --connection ${shellQuote(operands.join(','))}\`.`;
   return name === 'recover' && (await isComponent(first))
-    ? `To remove an injected fault, run \`muster fault repair ${line}\`.`
+    ? cliMessage`To remove an injected fault, run \`muster fault repair ${line}\`.`
     : null;
 }
 

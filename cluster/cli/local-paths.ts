@@ -1,5 +1,7 @@
 /** A URL or `-` in place of a file or folder would otherwise become the name of a local one. */
 import { type Command, Option } from 'commander';
+import { UsageError } from './shared/usage-error.ts';
+import { cliMessage } from './shared/wording.ts';
 
 const namesPath = /[<[](?:files?|folder)(?:\.{3})?[>\]]/;
 
@@ -8,21 +10,21 @@ const namesCopies = (command: Command, { flags }: Option) =>
   /^--(?:dir|logs|verify) /.test(flags) ||
   (flags.startsWith('--from <paths') && !['doctor', 'diagnose'].includes(command.name()));
 
-const howToCopy =
-  'Copy the files of a server with `muster collect --with-data | ssh HOST sh > zk.tar.gz`, and name that archive';
+const howToCopy = cliMessage`Copy the files of a server with \`muster collect --with-data | ssh HOST sh > zk.tar.gz\`, and name that archive`;
 
 function checkCopies(command: Command): void {
   for (const option of command.options.filter((it) => namesCopies(command, it)))
     command.on(`option:${option.name()}`, (text: string) => {
-      if (/^[a-z][\w+.-]+:\/\//i.test(text)) command.error(`${option.long} reads local files. ${howToCopy}`);
+      if (/^[a-z][\w+.-]+:\/\//i.test(text))
+        throw new UsageError(cliMessage`${option.long} reads local files. ${howToCopy}.`);
     });
   const has = (name: string) => command.options.some(({ long }) => long === name);
   if (!has('--dir') || has('--connection')) return;
-  command
-    .addOption(new Option('--connection <name>').hideHelp())
-    .on('option:connection', () =>
-      command.error(`ZooKeeper does not give this information to a client. ${howToCopy} with --dir`),
+  command.addOption(new Option('--connection <name>').hideHelp()).on('option:connection', () => {
+    throw new UsageError(
+      cliMessage`ZooKeeper does not give this information to a client. ${howToCopy} with --dir.`,
     );
+  });
 }
 
 /** `-` is allowed if the description of the option or argument says what it means. */

@@ -6,7 +6,7 @@ import type { RunLine } from './drills/run-line.ts';
 import { addOverview, helpLayout, wrapHelp } from './help.ts';
 import { checkLocalPaths } from './local-paths.ts';
 import { checkRepeatedOptions } from './repeated-options.ts';
-import { withInstalledCommand } from './shared/outcome.ts';
+import { muster } from './shared/wording.ts';
 
 interface CommandModule {
   /** The commands that the module adds, with their aliases. */
@@ -103,7 +103,7 @@ export const commandModules: readonly CommandModule[] = [
  * drill prompt.
  */
 export async function createProgram(run: RunLine, commandName?: string): Promise<Command> {
-  const program = new Command('muster')
+  const program = new Command(muster())
     .description('Practise, inspect and recover ZooKeeper clusters.')
     .configureHelp(helpLayout())
     .version(musterVersion, '--version', 'print the version')
@@ -112,7 +112,7 @@ export async function createProgram(run: RunLine, commandName?: string): Promise
     // `runCli` prints usage errors in the same format as other errors.
     .configureOutput({
       outputError: () => undefined,
-      writeOut: (text) => process.stdout.write(wrapHelp(withInstalledCommand(text))),
+      writeOut: (text) => process.stdout.write(wrapHelp(text)),
     })
     .exitOverride();
   const needed = commandModules.filter(({ names }) => names.includes(commandName ?? ''));

@@ -14,6 +14,7 @@ import {
   reportFailure,
   usageFailure,
 } from './shared/outcome.ts';
+import { UsageError } from './shared/usage-error.ts';
 
 /** A closed pipe (`muster … | head`) or terminal is not an error, but a full disk is. */
 export function ignoreClosedOutput(): void {
@@ -46,9 +47,12 @@ export async function runCli(args: readonly string[]): Promise<void> {
   }
 }
 
-export function usageOf({ message }: CommanderError, args: readonly string[]): CliFailure {
-  const what = message.replace(/^error: /, '').replace(/([^.])$/, '$1.');
-  const failure = usageFailure(capitalize(what), 'Add --help for the usage and an example.');
+export function usageOf(error: CommanderError, args: readonly string[]): CliFailure {
+  const what =
+    error instanceof UsageError
+      ? error.text
+      : capitalize(error.message.replace(/^error: /, '').replace(/([^.])$/, '$1.'));
+  const failure = usageFailure(what, 'Add --help for the usage and an example.');
   // For `check`, the normal usage exit code means UNKNOWN.
   return args[0] === 'check' ? { ...failure, exit: checkExitCodes.badInput } : failure;
 }

@@ -42,7 +42,7 @@ export function adviceWithCommands({ advice, actions }: Remedy): DisplayText {
   return joinText(sentences, ' ');
 }
 
-const quoted = (command: string) => `\`muster ${command}\``;
+const quoted = (command: string) => adviceMessages.command({ command });
 
 export function commandsText(commands: readonly string[]): DisplayText {
   return adviceMessages.commands({ commands: joinText(commands.map(quoted), ', '), count: commands.length });

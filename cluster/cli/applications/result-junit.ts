@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { escapeControls } from '#base/command-text.ts';
 import { escapeHtml } from '#base/html.ts';
+import { stored } from '../shared/wording.ts';
 import { detailLines } from './result-text.ts';
 import { headlineOf, notesOf, type ReportedRound, runsText, type TestResult } from './test-result.ts';
 
@@ -15,7 +16,7 @@ export function junitXml(result: TestResult, className = classNameOf(result)): s
   const count = (status: ReportedRound['status']) => rounds.filter((round) => round.status === status).length;
   const skipped = count('skipped') === 0 ? '' : ` skipped="${count('skipped')}"`;
   const totals = `tests="${rounds.length}" failures="${count('failed')}" errors="${count('notTested')}"${skipped} time="${seconds(durationMs)}"`;
-  const notes = notesOf(result).join('\n');
+  const notes = notesOf(result).map(stored).join('\n');
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites ${totals}>`,
@@ -38,7 +39,7 @@ function classNameOf({ engine, command }: TestResult): string {
 function testCase(round: ReportedRound, className: string): string {
   const { name, status, findings, durationMs } = round;
   const message = xmlText(
-    `${status === 'failed' && runsText(round) !== '' ? `Failed${runsText(round)}. ` : ''}${headlineOf(round)}`,
+    `${status === 'failed' && runsText(round) !== '' ? `Failed${runsText(round)}. ` : ''}${stored(headlineOf(round))}`,
   );
   const details = xmlText(detailLines(round, {}).join('\n'));
   const type = status === 'skipped' ? '' : ` type="${findings[0]?.kind ?? status}"`;

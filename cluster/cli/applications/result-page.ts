@@ -8,6 +8,7 @@ import { reportPage } from '#base/report-page.ts';
 import { quoteArgument } from '#control/console-server/invocation.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { countText } from '../shared/count-text.ts';
+import { stored } from '../shared/wording.ts';
 import {
   hasDetails,
   headlineOf,
@@ -41,8 +42,8 @@ export function resultPage(result: TestResult): string {
   const facts = [
     `Engine: ${engine}`,
     countText(instances, 'instance'),
-    ...(sessionTimeoutMs === null ? [] : [`session timeout ${durationText(sessionTimeoutMs)}`]),
-    `duration ${durationText(durationMs)}`,
+    ...(sessionTimeoutMs === null ? [] : [`session timeout ${stored(durationText(sessionTimeoutMs))}`]),
+    `duration ${stored(durationText(durationMs))}`,
   ];
   const content = html`<h1>${totalText(result)}</h1>
 <p><code>${text(command.map((word) => quoteArgument(word)).join(' '))}</code></p>
@@ -55,7 +56,7 @@ ${rounds.filter(hasDetails).map(details)}`;
   return reportPage({ language: 'en', title: `muster test: ${totalText(result)}`, style, content });
 }
 
-const text = (value: DisplayText): string => escapeControls(String(value));
+const text = (value: DisplayText): string => escapeControls(stored(value));
 
 const badge = (round: ReportedRound): Html =>
   html`<span class="status ${round.status}">${labels[round.status]}${runsText(round)}</span>`;

@@ -7,6 +7,7 @@ import { quoteArgument } from '#control/console-server/invocation.ts';
 import { shortPath } from '#features/practice/application-test/rules/evidence.ts';
 import { controlName } from '#features/practice/application-test/rules/rounds.ts';
 import { table } from '../shared/table.ts';
+import { shown } from '../shared/wording.ts';
 import { columnsOf, fitTerminal, type TerminalSize } from '../shared/wrap.ts';
 import {
   hasDetails,
@@ -27,13 +28,17 @@ export function resultText(result: TestResult, terminal: TerminalSize): string {
   const { rounds, durationMs } = result;
   const rows = rounds.map((round) => {
     const isShortened = round.findings.length + round.accepted.length > 0 || hasDetails(round);
-    return [round.name, statusText(round), headlineOf(round).replace(isShortened ? /(?<=\.) .*/s : /$/, '')];
+    return [
+      round.name,
+      statusText(round),
+      shown(headlineOf(round)).replace(isShortened ? /(?<=\.) .*/s : /$/, ''),
+    ];
   });
   return [
     ...rounds.filter(hasDetails).map((round) => detailLines(round, terminal).join('\n')),
     fitTerminal(table([['ROUND', 'RESULT', 'OBSERVED'], ...rows]), terminal),
-    ...notesOf(result).map((note) => fitTerminal(note, terminal)),
-    `${totalText(result)} The test took ${durationText(durationMs)}.`,
+    ...notesOf(result).map((note) => fitTerminal(shown(note), terminal)),
+    `${totalText(result)} The test took ${shown(durationText(durationMs))}.`,
   ].join('\n\n');
 }
 
@@ -42,14 +47,14 @@ export function detailLines(round: ReportedRound, terminal: TerminalSize): reado
   const { name, fault, status, summary, findings, accepted, outputFile, repeat } = round;
   const wrap = (line: string) => fitTerminal(line, terminal);
   const head = [
-    `${name}${String(fault) === '' ? '' : ` (${fault})`}: ${statusText(round)}`,
+    `${name}${shown(fault) === '' ? '' : ` (${shown(fault)})`}: ${statusText(round)}`,
     ...shownFindings(round).flatMap(({ text, advice, requests }) => [
-      wrap(`  ${text}`),
-      ...(advice === null ? [] : [wrap(`    ${advice}`)]),
+      wrap(`  ${shown(text)}`),
+      ...(advice === null ? [] : [wrap(`    ${shown(advice)}`)]),
       ...(requests === undefined ? [] : table(requestRows(requests)).replace(/^/gm, '      ').split('\n')),
     ]),
-    ...accepted.map(({ text }) => wrap(`  Accepted: ${text}`)),
-    ...(String(summary) === '' ? [] : [wrap(`  ${summary}`)]),
+    ...accepted.map(({ text }) => wrap(`  Accepted: ${shown(text)}`)),
+    ...(shown(summary) === '' ? [] : [wrap(`  ${shown(summary)}`)]),
   ];
   if (status === 'passed' || status === 'skipped' || round.durationMs === 0) return head;
   const width = columnsOf(terminal) ?? Number.POSITIVE_INFINITY;

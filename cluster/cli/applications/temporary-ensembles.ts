@@ -18,6 +18,7 @@ import { identitySettingsUpdate } from '../ensemble/client-options.ts';
 import { zookeeperSource } from '../ensemble/engine-options.ts';
 import { workerOptions } from '../shared/instance-context.ts';
 import { type CliFailure, exitCodes, printError, toCliFailure } from '../shared/outcome.ts';
+import { shown } from '../shared/wording.ts';
 import type { TestOptions } from './test-options.ts';
 
 const healthTimeoutMs = 90_000;
@@ -74,7 +75,7 @@ export class TemporaryEnsembles {
     }
     await this.#stopWatchdog();
     const problem = this.#remove(this.#folder);
-    if (problem !== null) printError(`Warning: ${this.#folder} could not be removed: ${problem}.`);
+    if (problem !== null) printError(`Warning: ${this.#folder} could not be removed: ${shown(problem)}.`);
   }
 
   /** A container can leave files of another user. That must not end the test, so only `close` reports it. */

@@ -13,6 +13,7 @@ import { type Acceptance, matchesPattern } from '#features/practice/application-
 import { withAuthenticationOptions } from '../ensemble/client-options.ts';
 import { withEngineOptions } from '../ensemble/engine-options.ts';
 import { integerParser, parseDuration, parseMilliseconds } from '../shared/option-values.ts';
+import { muster } from '../shared/wording.ts';
 import type { TestOptions } from './test-options.ts';
 
 const instancesMax = 32;
@@ -21,7 +22,7 @@ const repeatMax = 100;
 const timeoutMs = { min: 1_000, max: 3_600_000 };
 const sessionTimeoutMs = { min: 2_000, max: 600_000 };
 
-const help = `
+const help = () => `
 These placeholders are replaced in the arguments and in the shell commands. Each is also a variable, such as
 MUSTER_CONNECT or MUSTER_ROUND_DIR. No shell reads the application's arguments.
   {connect}          the connection string
@@ -37,9 +38,9 @@ control, and no more. In expire, the new session expires too.
 The exit code is 0 only if every round passes or is skipped.
 
 Examples:
-  $ muster test -- python3 worker.py "{connect}"
-  $ muster test --ready-line Started --jobs 4 --max-session-timeout 6s -- ./start.sh
-  $ muster test --skip quorum --accept expire:/packages.json --junit rounds.xml -- ./start.sh`;
+  $ ${muster()} test -- python3 worker.py "{connect}"
+  $ ${muster()} test --ready-line Started --jobs 4 --max-session-timeout 6s -- ./start.sh
+  $ ${muster()} test --skip quorum --accept expire:/packages.json --junit rounds.xml -- ./start.sh`;
 
 export function addTestCommand(program: Command): void {
   const command = program
@@ -61,7 +62,7 @@ export function addTestCommand(program: Command): void {
       given.push([`${option.long}`, ...(option.required ? [value] : [])]),
     );
   command
-    .addHelpText('after', help)
+    .addHelpText('after', help())
     .exitOverride((failure) => {
       // Commander has taken an option of the application for one of its own.
       if (failure.code === 'commander.unknownOption' && command.args[0]?.startsWith('-') === false)

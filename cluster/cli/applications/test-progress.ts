@@ -8,6 +8,7 @@ import type { Task } from '#features/practice/application-test/round-runner.ts';
 import { controlName } from '#features/practice/application-test/rules/rounds.ts';
 import { countText } from '../shared/count-text.ts';
 import { printError, showStatus } from '../shared/outcome.ts';
+import { shown } from '../shared/wording.ts';
 import { textWidth } from '../shared/wrap.ts';
 import { statusText } from './test-result.ts';
 
@@ -38,7 +39,7 @@ export class TestProgress {
     const duration = durationText(Math.ceil(durationMs / estimateStepMs) * estimateStepMs);
     const jobs = this.#jobs === 1 ? '' : `, up to ${this.#jobs} at a time,`;
     printError(
-      `${countText(rounds, 'round')}${jobs} should take about ${duration}, or longer if one fails or the machine is busy.`,
+      `${countText(rounds, 'round')}${jobs} should take about ${shown(duration)}, or longer if one fails or the machine is busy.`,
     );
     if (durationMs > longTestMs && this.#jobs === 1)
       printError('--jobs and --max-session-timeout make the test faster.');
@@ -47,7 +48,7 @@ export class TestProgress {
   readonly onResult = (round: CommandRound): void => {
     if (round.name !== controlName) this.#finished += 1;
     const position = round.name === controlName ? '[1]' : `[${this.#finished}/${this.#total}]`;
-    printError(`${position} ${round.name}: ${statusText(round)} (${durationText(round.durationMs)})`);
+    printError(`${position} ${round.name}: ${statusText(round)} (${shown(durationText(round.durationMs))})`);
   };
 
   close(): void {
@@ -61,7 +62,7 @@ export class TestProgress {
       const seen = this.#seen.get(task) ?? { sinceMs: nowMs, lines: 0 };
       this.#seen.set(task, seen);
       const elapsedMs = nowMs - seen.sinceMs;
-      const line = `${task.name}, ${Math.round(elapsedMs / 1_000)} s: ${task.waitingFor() ?? ''}`;
+      const line = `${task.name}, ${Math.round(elapsedMs / 1_000)} s: ${shown(task.waitingFor() ?? '')}`;
       if (!process.stderr.isTTY && elapsedMs >= (seen.lines + 1) * logPeriodMs) {
         seen.lines += 1;
         printError(`  ${line}`);

@@ -8,7 +8,9 @@ import { withoutSecrets } from '#base/without-secrets.ts';
 import type { CommandRound } from '#features/practice/application-test/round-result.ts';
 import { resultName, shortPath } from '#features/practice/application-test/rules/evidence.ts';
 import { placeRoundsMax } from '#features/practice/application-test/rules/rounds.ts';
+import { type DisplayText, uniqueTexts } from '#i18n/message.ts';
 import { countText } from '../shared/count-text.ts';
+import { cliMessage, stored } from '../shared/wording.ts';
 
 export interface ReportedRound extends CommandRound {
   /** The command line that runs this round again. */
@@ -72,9 +74,9 @@ function countsText({ rounds, isPassed }: TestResult): string {
 }
 
 /** The first finding, or else what came back or why the round was not tested. */
-export function headlineOf({ findings, accepted, summary, status }: CommandRound): string {
-  if (status === 'passed' && accepted[0] !== undefined) return `Accepted: ${accepted[0].text}`;
-  return String(findings[0]?.text ?? summary);
+export function headlineOf({ findings, accepted, summary, status }: CommandRound): DisplayText {
+  if (status === 'passed' && accepted[0] !== undefined) return cliMessage`Accepted: ${accepted[0].text}`;
+  return findings[0]?.text ?? summary;
 }
 
 /** A round that was never started has nothing to add to its row. */
@@ -82,14 +84,14 @@ export const hasDetails = ({ status, accepted, durationMs }: CommandRound): bool
   (status === 'failed' || status === 'notTested' || accepted.length > 0) && durationMs > 0;
 
 /** What the reader should know, although it fails no round. */
-export function notesOf(result: TestResult): readonly string[] {
+export function notesOf(result: TestResult): readonly DisplayText[] {
   const { rounds, unusedAcceptances, leftOut, sessionTimeoutMs, requestedSessionTimeoutMs } = result;
   const [granted, requested] = [sessionTimeoutMs ?? 0, requestedSessionTimeoutMs ?? 0];
   const requests = leftOut.map(({ request, path }) => `${request} on ${shortPath(path)}`);
   return [
     ...(requested > granted
       ? [
-          `The application asked for a session timeout of ${durationText(requested)}, and was granted ${durationText(granted)}.`,
+          `The application asked for a session timeout of ${stored(durationText(requested))}, and was granted ${stored(durationText(granted))}.`,
         ]
       : []),
     ...(leftOut.length === 0
@@ -97,7 +99,7 @@ export function notesOf(result: TestResult): readonly string[] {
       : [
           `A test loses replies in at most ${placeRoundsMax} further places, so it left out ${requests.join(', ')}. --only "lose-*@*" runs every place.`,
         ]),
-    ...new Set(rounds.flatMap(({ warnings }) => warnings.map(String))),
+    ...uniqueTexts(rounds.flatMap(({ warnings }) => warnings)),
     ...unusedAcceptances.map(
       (it) => `The accepted finding ${it} no longer occurs. Remove its --accept, unless it is a race.`,
     ),

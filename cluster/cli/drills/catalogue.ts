@@ -2,8 +2,7 @@
 
 import { type Command, Option } from 'commander';
 import type { DrillBriefing } from '#api/drills/drill-commands.ts';
-import type { PracticeStats } from '#api/drills/drills.ts';
-import { type DrillSummary, textIn } from '#api/drills/drills.ts';
+import type { DrillSummary, PracticeStats } from '#api/drills/drills.ts';
 import { engineNames } from '#api/engine/engines.ts';
 import { quoteArgument } from '#control/console-server/invocation.ts';
 import { schemaText } from '#drills/guide/drill-schema.ts';
@@ -26,9 +25,10 @@ import {
   toCliFailure,
 } from '../shared/outcome.ts';
 import { fitTable } from '../shared/table.ts';
+import { muster, shown } from '../shared/wording.ts';
 import { textWidth, wrap } from '../shared/wrap.ts';
 import { findDrill, invalidDrillFailure } from './find.ts';
-import { ageText, earlierFormulaNote, questionText } from './format.ts';
+import { ageText, drillText, earlierFormulaNote, questionText } from './format.ts';
 
 type ListOptions = FormatOptions & EngineOptions;
 
@@ -41,7 +41,7 @@ export function addCatalogueCommands(drill: Command): void {
   withEngineOptions(drill.command('list'), 'list only the drills and scores of this engine')
     .description('list drills with your last score and last pass')
     .option(...json)
-    .addHelpText('after', '\nExample:\n  $ muster drill list')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} drill list`)
     .action(list);
   drill
     .command('show')
@@ -50,19 +50,19 @@ export function addCatalogueCommands(drill: Command): void {
     .option('--spoilers', 'also show the faults, root cause and solutions')
     .addOption(new Option('--engine <name>', "the engine (default: the drill's first)").choices(engineNames))
     .option(...json)
-    .addHelpText('after', '\nExample:\n  $ muster drill show D05')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} drill show D05`)
     .action(show);
   drill
     .command('validate')
     .description('validate drill files')
     .argument('<files...>', 'YAML files')
     .option(...json)
-    .addHelpText('after', '\nExample:\n  $ muster drill validate mine.yaml')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} drill validate mine.yaml`)
     .action(validate);
   drill
     .command('schema')
     .description('print the JSON Schema of drill files, for editors')
-    .addHelpText('after', '\nExample:\n  $ muster drill schema > drill.schema.json')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} drill schema > drill.schema.json`)
     .action(() => printLine(schemaText()));
 }
 
@@ -80,7 +80,8 @@ async function list(options: ListOptions): Promise<void> {
     ...instanceContext(),
     zookeeper: zookeeperSource(options),
   });
-  if (missing !== null) printError(`These drills cannot run yet. ${apiErrorText(missing)} ${missing.todo}`);
+  if (missing !== null)
+    printError(`These drills cannot run yet. ${shown(apiErrorText(missing))} ${shown(missing.todo)}`);
 }
 
 /** The results in `onOtherEngines` get a row of their own below their drill. */
@@ -92,7 +93,7 @@ function listText(summaries: readonly DrillSummary[], onOtherEngines: readonly D
       [...new Set([summary.engine, ...summary.engines])].join(','),
       summary.mode,
       ...resultCells(summary),
-      textIn(summary.title, 'en'),
+      drillText(summary.title),
     ],
     ...onOtherEngines
       .filter(({ id }) => id === summary.id)
@@ -105,12 +106,12 @@ function listText(summaries: readonly DrillSummary[], onOtherEngines: readonly D
     ),
     '',
     ...summaries.flatMap(({ id, unavailable }) =>
-      unavailable === undefined ? [] : [`${id}: ${textIn(unavailable, 'en')}`],
+      unavailable === undefined ? [] : [`${id}: ${drillText(unavailable)}`],
     ),
     'Scores are your last and your best on the first engine of the row.',
     'If recovery is automatic, the ensemble recovers by itself, but you still submit a diagnosis.',
     ...(summaries.some(({ isEarlierFormula }) => isEarlierFormula) ? [earlierFormulaNote] : []),
-    `Start with \`muster drill run ${summaries[0] === undefined ? 'D01' : runArguments(summaries[0])}\`.`,
+    `Start with \`${muster()} drill run ${summaries[0] === undefined ? 'D01' : runArguments(summaries[0])}\`.`,
   ].join('\n');
 }
 
@@ -144,17 +145,17 @@ function briefingText({ summary, briefing, members, hints, spoilers, ...task }: 
   const paragraph = (text: string) => wrap(text, { width });
   const facts = `level ${summary.level}, ${summary.mode} recovery, ${members} members`;
   return [
-    `${summary.id}  ${textIn(summary.title, 'en')}   (${facts})`,
+    `${summary.id}  ${drillText(summary.title)}   (${facts})`,
     '',
-    paragraph(textIn(briefing, 'en')),
+    paragraph(drillText(briefing)),
     '',
     paragraph(`${questionText(task)}${hints === 0 ? '' : ` Hints available: ${hints}.`}`),
-    ...(summary.lesson === undefined ? [] : ['', paragraph(`Lesson: ${textIn(summary.lesson, 'en')}`)]),
+    ...(summary.lesson === undefined ? [] : ['', paragraph(`Lesson: ${drillText(summary.lesson)}`)]),
     ...(summary.sources.length === 0 ? [] : ['', 'Based on real incidents:']),
-    ...summary.sources.map((line) => wrap(`- ${textIn(line, 'en')}`, { width, hang: 2 })),
+    ...summary.sources.map((line) => wrap(`- ${drillText(line)}`, { width, hang: 2 })),
     ...(spoilers === null ? [] : ['', ...spoilerLines(spoilers)]),
     '',
-    `Start with \`muster drill run ${runArguments(summary)}\`.`,
+    `Start with \`${muster()} drill run ${runArguments(summary)}\`.`,
   ].join('\n');
 }
 
@@ -169,11 +170,11 @@ function spoilerLines(spoilers: NonNullable<DrillBriefing['spoilers']>): readonl
   const lines = (texts: readonly string[]) => texts.map((text) => wrap(`- ${text}`, { width, hang: 2 }));
   return [
     'Injected faults:',
-    ...lines(method.map((text) => textIn(text, 'en'))),
-    `Root cause: ${causesMessages[response.cause]}${response.members.length === 0 ? '' : ` at ${response.members.join(', ')}`}`,
+    ...lines(method.map((text) => drillText(text))),
+    `Root cause: ${shown(causesMessages[response.cause])}${response.members.length === 0 ? '' : ` at ${response.members.join(', ')}`}`,
     'Accepted solutions:',
-    ...lines(accepted.map((text) => textIn(text, 'en'))),
-    ...(unsafe.length === 0 ? [] : ['Unsafe actions:', ...lines(unsafe.map((text) => textIn(text, 'en')))]),
+    ...lines(accepted.map((text) => drillText(text))),
+    ...(unsafe.length === 0 ? [] : ['Unsafe actions:', ...lines(unsafe.map((text) => drillText(text)))]),
   ];
 }
 

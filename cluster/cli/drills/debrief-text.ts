@@ -17,6 +17,7 @@ import {
 } from '#drills/report/takeaways.ts';
 import { repeatCommand } from '#drills/run/repeat.ts';
 import { table } from '../shared/table.ts';
+import { cliMessage, shown, stored } from '../shared/wording.ts';
 import { displayWidth, textWidth, wrap } from '../shared/wrap.ts';
 
 type Language = RenderContext['language'];
@@ -34,13 +35,18 @@ export function provisionalDebrief(report: DrillReport, language: Language): str
 }
 
 /** The verdicts, the takeaways and the result. It is kept short, so that its start stays on the screen. */
-export function debriefSummary(report: DrillReport, earlier: readonly PastRun[], language: Language): string {
+export function debriefSummary(
+  report: DrillReport,
+  earlier: readonly PastRun[],
+  language: Language,
+  render = shown,
+): string {
   const labels = labelsIn(language, report.engine);
   const takeaways = takeawaysOf(report, { language, labels });
   const labelled = [
     ...takeaways.flatMap(takeawayLines),
     ...runbookPagesFor(report).map(
-      (page, index): Line => [index === 0 ? labels.runbook : '', `muster runbook ${page}`],
+      (page, index): Line => [index === 0 ? labels.runbook : '', render(cliMessage`muster runbook ${page}`)],
     ),
   ];
   return paragraphs([
@@ -94,7 +100,7 @@ export function fullDebrief(report: DrillReport, earlier: readonly PastRun[], la
     ],
   ];
   return paragraphs([
-    [debriefSummary(report, earlier, language)],
+    [debriefSummary(report, earlier, language, stored)],
     scoreLines(report, { language, labels }),
     ...sections.map(([title, lines]) => (lines.length === 0 ? [] : [`${title}:`, ...hangingLines(lines)])),
     report.commands.length ? [labels.includesCommands] : [],

@@ -17,6 +17,7 @@ import { withInstanceOptions } from '../shared/instance-client.ts';
 import type { CliFailure } from '../shared/outcome.ts';
 import { formatOf, printResult, usageFailure } from '../shared/outcome.ts';
 import { table } from '../shared/table.ts';
+import { cliMessage, muster, shown } from '../shared/wording.ts';
 import { questionText } from './format.ts';
 import { settingReminder, verdictText } from './status-text.ts';
 import { noDrill, withDrill } from './with-drill.ts';
@@ -32,7 +33,7 @@ export function addDiagnoseCommand(drill: Command): void {
     .option('--yes', 'submit your own words without confirming how they were understood')
     .addHelpText(
       'after',
-      `\nCauses:\n${causesText()}\n\nExamples:\n  $ muster drill diagnose 2 slow disk\n  $ muster drill diagnose overload\n  $ muster drill diagnose 3 tickTime is too low`,
+      `\nCauses:\n${causesText()}\n\nExamples:\n  $ ${muster()} drill diagnose 2 slow disk\n  $ ${muster()} drill diagnose overload\n  $ ${muster()} drill diagnose 3 tickTime is too low`,
     )
     .action(
       (
@@ -67,7 +68,7 @@ export function addDiagnoseCommand(drill: Command): void {
           if (!verdict.ok) return verdict;
           const { right, needsSetting, guessesLeft } = verdict.value;
           const human = [
-            String(asSentence(describeDiagnosis(diagnosis))),
+            shown(asSentence(describeDiagnosis(diagnosis))),
             verdictText(verdict.value),
             ...(needsSetting && guessesLeft > 0 ? [settingReminder] : []),
             ...(right && !needsSetting ? [] : [`Attempts left: ${guessesLeft}.`]),
@@ -83,19 +84,19 @@ export function addDiagnoseCommand(drill: Command): void {
 }
 
 export function confirmationQuestion(diagnosis: Diagnosis): string {
-  return `Submit "${describeDiagnosis(diagnosis)}"?`;
+  return `Submit "${shown(describeDiagnosis(diagnosis))}"?`;
 }
 
 function onlySymptom(isObserved: boolean): CliFailure {
   return usageFailure(
     `${isObserved ? 'True, but what caused it?' : 'That would be a symptom, not a cause.'} This did not use an attempt.`,
-    'Name what has failed, such as "disk full". `muster drill diagnose --help` lists all causes.',
+    cliMessage`Name what has failed, such as "disk full". \`muster drill diagnose --help\` lists all causes.`,
   );
 }
 
 function unconfirmedAnswer(diagnosis: Diagnosis): CliFailure {
   return usageFailure(
-    `That was understood as "${describeDiagnosis(diagnosis)}". This did not use an attempt.`,
+    cliMessage`That was understood as "${describeDiagnosis(diagnosis)}". This did not use an attempt.`,
     `To submit it, add --yes or name the cause as ${diagnosis.cause}.`,
   );
 }
@@ -117,7 +118,7 @@ function unclearAnswer(causes: readonly IncidentCause[]): CliFailure {
     );
   return usageFailure(
     `That matches ${causes.length === 0 ? 'no known cause' : `${causes.length} causes`}. This did not use an attempt.`,
-    'Name one cause, such as "disk full". `muster drill diagnose --help` lists them all.',
+    cliMessage`Name one cause, such as "disk full". \`muster drill diagnose --help\` lists them all.`,
   );
 }
 

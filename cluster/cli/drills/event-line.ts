@@ -4,6 +4,7 @@ import type { EngineName } from '#api/engine/engines.ts';
 import { localizeOn, withMemberNoun } from '#api/engine/member-noun.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { classifyEvent, eventText } from '#api/history/events.ts';
+import { shown } from '../shared/wording.ts';
 
 const detailsLengthMax = 80;
 
@@ -21,9 +22,9 @@ function eventDetails({ member, facts, finding }: EnsembleEvent, engine: EngineN
   const details: string[] = [];
   if (typeof term === 'number') details.push(`${terms.term} ${term}`);
   if (typeof index === 'number') details.push(`${terms.index} ${index}`);
-  if (typeof working === 'number') details.push(`${working} of ${total} voters available`);
+  if (typeof working === 'number') details.push(`${working} of ${shown(total)} voters available`);
   if (typeof change === 'string') details.push(`${change} ${withMemberNoun('member', engine)} ${member}`);
   const cause = reason ?? problem;
-  if (cause && finding === undefined) details.push(String(cause));
+  if (cause && finding === undefined) details.push(shown(cause));
   return details;
 }

@@ -9,6 +9,7 @@ import type { DrillProblem } from '#drills/validation/problem.ts';
 import { formatDrillProblem } from '#drills/validation/problem.ts';
 import { drillCatalogue, drillHistory } from '../shared/instance-context.ts';
 import { type CliFailure, exitCodes, printError, toCliFailure, usageFailure } from '../shared/outcome.ts';
+import { cliMessage } from '../shared/wording.ts';
 
 /** A name that contains a dot or a slash is a file. */
 export function findDrill(name: string): Result<ListedDrill, CliFailure> {
@@ -28,7 +29,7 @@ export function findDrill(name: string): Result<ListedDrill, CliFailure> {
     code: 'noDrill',
     what: `Unknown drill ${name}.`,
     meaning: `Available drills: ${ids.join(', ') || 'none'}.`,
-    todo: 'See `muster drill list`, or specify a file.',
+    todo: cliMessage`See \`muster drill list\`, or specify a file.`,
     facts: { name },
   });
 }
@@ -39,7 +40,7 @@ export function invalidDrillFailure(problems: readonly DrillProblem[]): CliFailu
     code: 'noDrill',
     what: problems.map(formatDrillProblem).join('\n'),
     meaning: `Validation found ${problems.length} ${problems.length === 1 ? 'error' : 'errors'}.`,
-    todo: 'Correct the lines above. See docs/guide/writing-drills.md or `muster drill schema` for the format.',
+    todo: cliMessage`Correct the lines above. See docs/guide/writing-drills.md or \`muster drill schema\` for the format.`,
     facts: { problems: problems.length },
   };
 }
@@ -59,7 +60,7 @@ export function selectDrills(
   { surprise = false, seed, ...options }: Selection,
 ): Result<readonly ListedDrill[], CliFailure> {
   if (surprise === names.length > 0)
-    return fail(usageFailure('Specify either drills or --surprise.', 'See `muster drill list`.'));
+    return fail(usageFailure('Specify either drills or --surprise.', cliMessage`See \`muster drill list\`.`));
   if (surprise) {
     const picked = selectSurprise(
       { ...options, seed: seed ?? null },

@@ -1,7 +1,8 @@
 /** Formats drill times and labels for the terminal. */
 
-import { type DrillProgress, type SuccessCondition, textIn } from '#api/drills/drills.ts';
+import { type DrillProgress, type LocalText, type SuccessCondition, textIn } from '#api/drills/drills.ts';
 import { durationText } from '#base/duration-text.ts';
+import { ownWords, shown } from '../shared/wording.ts';
 
 /** Formats as mm:ss. */
 export function clockText(ms: number): string {
@@ -11,7 +12,7 @@ export function clockText(ms: number): string {
 }
 
 export function durationOrDash(ms: number | null): string {
-  return ms === null ? '-' : String(durationText(ms));
+  return ms === null ? '-' : shown(durationText(ms));
 }
 
 export function ageText(atMs: number | null, nowMs: number): string {
@@ -26,14 +27,17 @@ export function modeLabel(unassisted: boolean): string {
   return unassisted ? 'unassisted' : 'guided';
 }
 
+/** A text of a drill file. */
+export const drillText = (text: LocalText): string => ownWords(textIn(text, 'en'));
+
 export function questionText({
   question,
   isPlannedWork,
 }: Pick<DrillProgress, 'question' | 'isPlannedWork'>): string {
-  return `${isPlannedWork ? '' : 'Question: '}${textIn(question, 'en')}`;
+  return `${isPlannedWork ? '' : 'Question: '}${drillText(question)}`;
 }
 
 export function conditionLines(conditions: readonly SuccessCondition[]): readonly string[] {
-  const lines = conditions.map(({ text, isMet }) => `  ${isMet ? 'met  ' : 'UNMET'}  ${text}`);
+  const lines = conditions.map(({ text, isMet }) => `  ${isMet ? 'met  ' : 'UNMET'}  ${shown(text)}`);
   return lines.length === 0 ? [] : ['', 'Success conditions:', ...lines];
 }

@@ -22,6 +22,7 @@ import {
   reportFailure,
 } from '../shared/outcome.ts';
 import { fitTable } from '../shared/table.ts';
+import { cliMessage, muster } from '../shared/wording.ts';
 import { fullDebrief } from './debrief-text.ts';
 import { durationOrDash, earlierFormulaNote, modeLabel } from './format.ts';
 import { readProgress, skillsText } from './skills-text.ts';
@@ -49,7 +50,7 @@ export function addHistoryCommands(drill: Command): void {
     .description('list finished runs, newest first, and your progress by kind of failure')
     .argument('[drill]', 'list only runs of this drill')
     .option('--json', 'print one JSON object instead of text')
-    .addHelpText('after', '\nExample:\n  $ muster drill history D05')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} drill history D05`)
     .action(history);
   drill
     .command('report')
@@ -60,7 +61,7 @@ export function addHistoryCommands(drill: Command): void {
     .option('--open', 'open the report in the browser')
     .addHelpText(
       'after',
-      '\nThe path goes to standard output, the result and score to standard error.\n\nExamples:\n  $ muster drill report --open\n  $ muster drill report --format text',
+      `\nThe path goes to standard output, the result and score to standard error.\n\nExamples:\n  $ ${muster()} drill report --open\n  $ ${muster()} drill report --format text`,
     )
     .action(report);
 }
@@ -82,8 +83,8 @@ function history(drill: string | undefined, options: FormatOptions): void {
 
 function historyText(runs: readonly PastRun[], drill: string | undefined): string {
   if (runs.length === 0 && drill !== undefined)
-    return `No runs of ${drill} are recorded. See \`muster drill list\`.`;
-  if (runs.length === 0) return 'No drills have been run. Start with `muster drill run D01`.';
+    return `No runs of ${drill} are recorded. See \`${muster()} drill list\`.`;
+  if (runs.length === 0) return `No drills have been run. Start with \`${muster()} drill run D01\`.`;
   const isEarlier = ({ formula }: PastRun) => formula < currentFormula;
   const showsEngine = runs.some((run) => run.engine !== defaultEngine);
   const rows = runs.map((run) => [
@@ -131,7 +132,10 @@ async function report(
         code: 'noReport',
         what: run === undefined ? 'No drills have been run.' : `No report found for run ${run}.`,
         meaning: run === undefined ? '' : 'Only reports of recent runs are kept.',
-        todo: run === undefined ? 'Start with `muster drill run D01`.' : 'See `muster drill history`.',
+        todo:
+          run === undefined
+            ? cliMessage`Start with \`muster drill run D01\`.`
+            : cliMessage`See \`muster drill history\`.`,
         facts: { run: run ?? null },
       },
       format === 'json' ? 'json' : 'human',

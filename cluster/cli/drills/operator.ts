@@ -3,14 +3,14 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
-import { textIn } from '#api/drills/drills.ts';
 import { fail, ok } from '#base/result.ts';
 import { doctorText } from '../ensemble/doctor-findings.ts';
 import { type InstanceOptions, withInstanceOptions } from '../shared/instance-client.ts';
 import { integerParser } from '../shared/option-values.ts';
 import { formatOf, printResult } from '../shared/outcome.ts';
+import { muster } from '../shared/wording.ts';
 import { addDiagnoseCommand } from './diagnose.ts';
-import { conditionLines, questionText } from './format.ts';
+import { conditionLines, drillText, questionText } from './format.ts';
 import { outcomeText, statusText } from './status-text.ts';
 import { noDrill, withDrill } from './with-drill.ts';
 
@@ -21,7 +21,7 @@ const earlyDeclaration =
 export function addOperatorCommands(drill: Command): void {
   withInstanceOptions(drill.command('status'))
     .description('show the briefing, elapsed time and your actions')
-    .addHelpText('after', '\nExample:\n  $ muster drill status')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} drill status`)
     .action((options: InstanceOptions) =>
       withDrill(options, async ({ send }) => {
         const run = await send('drill.read', {});
@@ -41,7 +41,7 @@ function addAnswerCommands(drill: Command): void {
   withInstanceOptions(drill.command('decide'))
     .description('answer the question of a guided drill')
     .argument('<choice>', 'the number of your choice in `drill status`', integerParser({ min: 1 }))
-    .addHelpText('after', '\nExample:\n  $ muster drill decide 2')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} drill decide 2`)
     .action((choice: number, options: InstanceOptions) =>
       withDrill(options, async ({ send }) => {
         const made = await send('drill.decide', { choice });
@@ -53,7 +53,7 @@ function addAnswerCommands(drill: Command): void {
   withInstanceOptions(drill.command('copy'))
     .description('say where your copy of the data is, when the drill asks')
     .argument('<path>', 'the folder or archive, or "none" if you made no copy')
-    .addHelpText('after', '\nExample:\n  $ muster drill copy /tmp/zk-backup')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} drill copy /tmp/zk-backup`)
     .action((path: string, options: InstanceOptions) =>
       withDrill(options, async ({ send }) => {
         const isNone = path === 'none';
@@ -70,14 +70,14 @@ function addAnswerCommands(drill: Command): void {
 function addHelpCommands(drill: Command): void {
   withInstanceOptions(drill.command('hint'))
     .description('show the next hint; costs points')
-    .addHelpText('after', '\nExample:\n  $ muster drill hint')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} drill hint`)
     .action((options: InstanceOptions) =>
       withDrill(options, async ({ send }) => {
         const response = await send('drill.hint', {});
         if (!response.ok) return response;
         const { hint, left } = response.value;
         printResult(formatOf(options), {
-          human: `${textIn(hint, 'en')} (${left} remaining)`,
+          human: `${drillText(hint)} (${left} remaining)`,
           json: { hint, left },
         });
         return ok(null);
@@ -85,7 +85,7 @@ function addHelpCommands(drill: Command): void {
     );
   withInstanceOptions(drill.command('doctor'))
     .description('show the findings and success conditions; costs points in unassisted mode')
-    .addHelpText('after', '\nExample:\n  $ muster drill doctor')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} drill doctor`)
     .action((options: InstanceOptions) =>
       withDrill(options, async ({ send }) => {
         const response = await send('drill.doctor', {});
@@ -112,7 +112,7 @@ function addSimpleCommands(drill: Command): void {
   for (const [name, description, confirmation] of commands)
     withInstanceOptions(drill.command(name))
       .description(description)
-      .addHelpText('after', `\nExample:\n  $ muster drill ${name}`)
+      .addHelpText('after', `\nExample:\n  $ ${muster()} drill ${name}`)
       .action((options: InstanceOptions) =>
         withDrill(options, async ({ send }) => {
           const run = name === 'declare' ? await send('drill.read', {}) : ok(null);

@@ -4,6 +4,7 @@ import { type DrillPhase, type DrillProgress, textIn } from '#api/drills/drills.
 import { Scope } from '#base/scope.ts';
 import { actionLine } from '#drills/report/events.ts';
 import type { StartedDrillRun } from '#drills/service/drill-service.ts';
+import { shown } from '../shared/wording.ts';
 import { textWidth, wrap } from '../shared/wrap.ts';
 import { eventLine } from './event-line.ts';
 import { clockText } from './format.ts';
@@ -116,7 +117,7 @@ export class ProgressPrinter {
     for (const action of view.actions.slice(this.#printedActions)) {
       const isNotable = action.unsafe.length > 0 || (action.price ?? 0) > 0;
       if (!this.#options.printsActions && !isNotable) continue;
-      const problem = action.problem === null ? '' : ` (${action.problem})`;
+      const problem = action.problem === null ? '' : ` (${shown(action.problem)})`;
       this.#print(`operator: ${textIn(actionLine(action), 'en')}${problem}`);
     }
     this.#printedActions = view.actions.length;

@@ -20,10 +20,10 @@ import {
   showStatus,
   toCliFailure,
   usageFailure,
-  withInstalledCommand,
 } from '../shared/outcome.ts';
 import { stopSignals } from '../shared/stop-signals.ts';
 import { table } from '../shared/table.ts';
+import { muster, shown } from '../shared/wording.ts';
 
 export interface OutageOptions extends InstanceOptions, EngineOptions, TerminalOption {
   readonly from?: readonly string[];
@@ -86,15 +86,15 @@ function introduction({ servers, differences }: RehearsalView, dataFolder: strin
     copy ?? '-',
     String(originalId ?? '-'),
   ]);
-  const commands = ['server shell 1', 'rehearse --check', 'rehearse --reset'].map((command) =>
-    withInstalledCommand(`  muster ${command} --data ${quoteArgument(dataFolder)}`),
+  const commands = ['server shell 1', 'rehearse --check', 'rehearse --reset'].map(
+    (command) => `  ${muster()} ${command} --data ${quoteArgument(dataFolder)}`,
   );
   return [
     '',
     table([['member', 'copy', 'original myid'], ...rows]),
     '',
     'Differences from your cluster:',
-    ...differences.map((text) => `* ${text}`),
+    ...differences.map((text) => `* ${shown(text)}`),
     '',
     'Try a repair, check what it kept, and reset to try again:',
     ...commands,
@@ -106,8 +106,8 @@ function check(options: OutageOptions): Promise<void> {
     const checked = await send('rehearsal.check', {});
     if (!checked.ok) return checked;
     const { best, results, isComplete } = checked.value;
-    const human = [best.join('\n'), ...results.map(resultText)].join('\n\n');
-    printResult(formatOf(options), { human, isUserData: true, json: checked.value });
+    const human = [best.map(shown).join('\n'), ...results.map(resultText)].join('\n\n');
+    printResult(formatOf(options), { human, json: checked.value });
     if (!isComplete) process.exitCode = exitCodes.refused;
     return ok(null);
   });
@@ -121,7 +121,7 @@ function resultText({ members, summary, histories }: RehearsalCheck['results'][n
         ? entryLines(entries.slice(0, listedMax), lost)
         : paths.slice(0, listedMax).map((path) => `    ${path}`);
     const more = (lost || znodes) - listed.length;
-    return [`  ${text}`, ...listed, ...(more > 0 ? [`    … ${more} more`] : [])];
+    return [`  ${shown(text)}`, ...listed, ...(more > 0 ? [`    … ${more} more`] : [])];
   });
   return [`${members.length === 1 ? 'Member' : 'Members'} ${members.join(', ')}`, ...lines].join('\n');
 }
@@ -131,7 +131,7 @@ function reset(options: OutageOptions): Promise<void> {
     const done = await send('rehearsal.reset', { start: !options.stopped });
     if (done.ok)
       printResult(formatOf(options), {
-        human: 'Restored the original files. `muster status` shows the state of the servers.',
+        human: `Restored the original files. \`${muster()} status\` shows the state of the servers.`,
         json: {},
       });
     return done;

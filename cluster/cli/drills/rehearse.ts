@@ -18,7 +18,7 @@ import { withTerminalOption } from '../ensemble/terminal-option.ts';
 import { announce } from '../ensemble/up.ts';
 import type { TargetClient } from '../shared/instance-connection.ts';
 import { instanceContext, rehearsalService } from '../shared/instance-context.ts';
-import { printError, toCliFailure, withInstalledCommand } from '../shared/outcome.ts';
+import { printError, toCliFailure } from '../shared/outcome.ts';
 import { stopSignals } from '../shared/stop-signals.ts';
 import {
   finishTreeJob,
@@ -28,6 +28,7 @@ import {
   withTree,
 } from '../shared/tree-job.ts';
 import { unreadableLines, warningLines } from '../shared/tree-text.ts';
+import { muster } from '../shared/wording.ts';
 import { type OutageOptions, rehearseOutage } from './rehearse-outage.ts';
 
 interface RehearseOptions extends TreeOptions, OutageOptions {
@@ -35,7 +36,7 @@ interface RehearseOptions extends TreeOptions, OutageOptions {
   readonly openAcls?: true;
 }
 
-const help = `
+const help = () => `
 The source is only read. What was protected there needs the login that this command prints.
 
 --from starts Apache ZooKeeper servers on copies of data directories, as broken as they are. Try a
@@ -46,9 +47,9 @@ unless every server serves and has lost nothing.
 started from the new ensemble's console load the same copy under /rehearsal.
 
 Examples:
-  $ muster rehearse --from zk1 zk2 zk3 --terminal
-  $ muster rehearse --check
-  $ muster rehearse --connection kafka --engine zookeeper`;
+  $ ${muster()} rehearse --from zk1 zk2 zk3 --terminal
+  $ ${muster()} rehearse --check
+  $ ${muster()} rehearse --connection kafka --engine zookeeper`;
 
 export function addRehearseCommand(program: Command): void {
   const command = program
@@ -87,7 +88,7 @@ export function addRehearseCommand(program: Command): void {
     .option('--no-open', 'print the address of the console instead of opening the browser')
     .option('--json', 'print one JSON object on one line when ready');
   withRateOption(withEngineOptions(withTerminalOption(command)))
-    .addHelpText('after', help)
+    .addHelpText('after', help())
     .action(rehearse);
 }
 
@@ -155,8 +156,6 @@ function summaryText({ znodes, skipped, unreadable, warnings }: ExportOutcome, d
     `Znodes copied: ${znodes} (${skipped} ephemeral skipped)`,
     ...unreadableLines(unreadable),
     ...warningLines(warnings),
-    withInstalledCommand(
-      `Run a drill on this tree in the console, or with \`muster drill run D01 --tree ${shellQuote(drillTreeFile(dataFolder))}\`.`,
-    ),
+    `Run a drill on this tree in the console, or with \`${muster()} drill run D01 --tree ${shellQuote(drillTreeFile(dataFolder))}\`.`,
   ].join('\n');
 }

@@ -38,6 +38,7 @@ import {
 } from '../shared/outcome.ts';
 import { runtime } from '../shared/runtime.ts';
 import { type StopSignals, stopSignals } from '../shared/stop-signals.ts';
+import { cliMessage, muster, ownWords, shown } from '../shared/wording.ts';
 import { textWidth, wrap } from '../shared/wrap.ts';
 import { debriefSummary } from './debrief-text.ts';
 import { selectDrills } from './find.ts';
@@ -100,10 +101,10 @@ export function addRunCommand(drill: Command, runLine: RunLine): void {
         'Your own ensemble is not affected. The exit code is 1 unless every run passes.',
         '',
         'Examples:',
-        '  $ muster drill run D05',
-        '  $ muster drill run D01 --engine zookeeper',
-        '  $ muster drill run --surprise --level 2 --unassisted',
-        '  $ muster drill run mine.yaml --operator reference --hold 5s',
+        `  $ ${muster()} drill run D05`,
+        `  $ ${muster()} drill run D01 --engine zookeeper`,
+        `  $ ${muster()} drill run --surprise --level 2 --unassisted`,
+        `  $ ${muster()} drill run mine.yaml --operator reference --hold 5s`,
       ].join('\n'),
     )
     .action((names: string[], options: RunOptions) => runAll(names, { options, runLine }));
@@ -122,7 +123,7 @@ async function runAll(names: readonly string[], context: Context): Promise<void>
   const treeFile = context.options.tree === undefined ? null : resolve(context.options.tree);
   if (treeFile !== null && !existsSync(treeFile))
     return reportFailure(
-      usageFailure(`${treeFile} does not exist.`, 'Create it with `muster export`.'),
+      usageFailure(`${treeFile} does not exist.`, cliMessage`Create it with \`muster export\`.`),
       format,
     );
   const sharedContext = instanceContext(context.options);
@@ -246,9 +247,9 @@ function resultText(report: DrillReport): string {
   return [
     debriefSummary(report, drillHistory().runs(), 'en'),
     '',
-    `details  muster drill report ${report.run} --format text`,
+    `details  ${muster()} drill report ${report.run} --format text`,
     `report   ${drillHistory().folderOf(report.run)}/report.html`,
-    `repeat   ${repeatCommand(report)}`,
+    `repeat   ${ownWords(repeatCommand(report))}`,
     ...(report.operator === 'person' ? ['', ...nextStepLines()] : []),
   ].join('\n');
 }
@@ -300,7 +301,7 @@ async function confirmStart(
   const limit =
     request.surprise === true || isSelfPaced(request)
       ? ''
-      : `The time limit is ${durationText(limitMsOf(request))}. `;
+      : `The time limit is ${shown(durationText(limitMsOf(request)))}. `;
   const paragraph = (text: string) => wrap(text, { width: textWidth() });
   terminal.print(
     [

@@ -8,6 +8,7 @@ import type { RunningInstance } from '#app/instance.ts';
 import { evaluateRun } from '#drills/scoring/evaluate-run.ts';
 import type { StartedDrillRun } from '#drills/service/drill-service.ts';
 import { drillsMessages } from '#i18n/messages/drills.en.ts';
+import { shown } from '../shared/wording.ts';
 import { textWidth, wrap } from '../shared/wrap.ts';
 import { provisionalDebrief } from './debrief-text.ts';
 import { confirmDiagnosis, type DiagnosisInput, promptDiagnosis } from './diagnosis-prompt.ts';
@@ -113,7 +114,7 @@ async function shellsText({ services, supervisor }: RunningInstance): Promise<st
   const lines = ["To use ZooKeeper's own tools, run a server's shell in another terminal:"];
   for (const { id } of supervisor.view().members) {
     const shell = await send('serverFile.shell', { member: id });
-    if (!shell.ok) return `${shell.error.what} ${shell.error.todo}`;
+    if (!shell.ok) return `${shown(shell.error.what)} ${shown(shell.error.todo)}`;
     lines.push(`  server ${id}  ${shell.value.command}`);
   }
   return lines.join('\n');

@@ -7,6 +7,7 @@ import { courseOf } from '#drills/course/tracks.ts';
 import { summarizeDrills } from '#drills/service/briefing.ts';
 import { drillCatalogue, drillHistory } from '../shared/instance-context.ts';
 import { table } from '../shared/table.ts';
+import { muster } from '../shared/wording.ts';
 import { durationOrDash } from './format.ts';
 
 const skillNames: Readonly<Record<Skill, string>> = {
@@ -43,7 +44,7 @@ export function nextStepLines(): readonly string[] {
   const args = next.kind === 'drill' ? next.drill.id : '--surprise --final --unassisted';
   const hasLesson = next.kind === 'drill' && lessonOf(next.drill.id) !== undefined;
   return [
-    `The course continues with \`muster drill run ${args}\`.${hasLesson ? ' Its lesson is under Drills in the console.' : ''}`,
+    `The course continues with \`${muster()} drill run ${args}\`.${hasLesson ? ' Its lesson is under Drills in the console.' : ''}`,
   ];
 }
 
@@ -55,7 +56,7 @@ function recommendationLines(skills: readonly SkillProgress[]): readonly string[
   const isFirstOnZooKeeper =
     engine === 'zookeeper' && !skills.some(({ recent }) => recent.some((run) => run.engine === engine));
   return [
-    `You are at level ${level}. Continue with \`muster drill run ${drill} --engine ${engine}${unassisted ? ' --unassisted' : ''}\`.`,
+    `You are at level ${level}. Continue with \`${muster()} drill run ${drill} --engine ${engine}${unassisted ? ' --unassisted' : ''}\`.`,
     ...(isFirstOnZooKeeper
       ? ['If Apache ZooKeeper is not installed, add --fetch to download it. That needs Java and Maven.']
       : []),

@@ -4,8 +4,9 @@ import type { DrillPhase, SubmittedDiagnosis, TutorialStep, WalkthroughStep } fr
 import { type DrillProgress, textIn } from '#api/drills/drills.ts';
 import { escapeControls } from '#base/command-text.ts';
 import { actionLine, describeDiagnosis } from '#drills/report/events.ts';
+import { muster, shown } from '../shared/wording.ts';
 import { textWidth, wrap } from '../shared/wrap.ts';
-import { clockText, conditionLines, questionText } from './format.ts';
+import { clockText, conditionLines, drillText, questionText } from './format.ts';
 
 const phaseNames: Readonly<Record<DrillPhase, string>> = {
   preparing: 'preparing',
@@ -24,28 +25,28 @@ export function statusText(run: DrillProgress): string {
   const limit = run.isSelfPaced ? '' : ` of ${clockText(limitMs)}`;
   const clock = elapsedMs === null ? '' : `, ${clockText(elapsedMs)}${limit}`;
   return [
-    `${run.drill}  ${textIn(run.title, 'en')}   (${phaseNames[run.phase]}${clock})`.trimStart(),
+    `${run.drill}  ${drillText(run.title)}   (${phaseNames[run.phase]}${clock})`.trimStart(),
     '',
-    paragraph(textIn(run.briefing, 'en')),
+    paragraph(drillText(run.briefing)),
     ...(run.alert === null
       ? []
-      : ['', paragraph(`Alert: ${textIn(run.alert, 'en')}${run.isAlertResolved ? ' (resolved)' : ''}`)]),
-    ...(run.symptoms === null ? [] : ['', paragraph(`Users report: ${textIn(run.symptoms, 'en')}`)]),
-    ...run.updates.map((update) => paragraph(`Update: ${textIn(update, 'en')}`)),
+      : ['', paragraph(`Alert: ${drillText(run.alert)}${run.isAlertResolved ? ' (resolved)' : ''}`)]),
+    ...(run.symptoms === null ? [] : ['', paragraph(`Users report: ${drillText(run.symptoms)}`)]),
+    ...run.updates.map((update) => paragraph(`Update: ${drillText(update)}`)),
     '',
     ...(run.decision?.choices.length
       ? decisionLines(run)
-      : [run.decision ? textIn(run.question, 'en') : questionText(run)]
+      : [run.decision ? drillText(run.question) : questionText(run)]
     ).map(paragraph),
     ...(run.walkthrough ?? []).map((step, index) =>
       paragraph(`${step.state === 'done' ? 'done' : `${index + 1}.`} ${walkthroughText(step)}`),
     ),
     ...(run.missingCopies?.length ? [paragraph(copyQuestion(run.missingCopies))] : []),
-    ...hints.taken.map((hint) => paragraph(`Hint: ${textIn(hint, 'en')}`)),
+    ...hints.taken.map((hint) => paragraph(`Hint: ${drillText(hint)}`)),
     ...run.diagnoses.map((submission) =>
       line(
         submission.atMs,
-        `diagnosis: ${describeDiagnosis(submission.diagnosis)}. ${verdictText(submission)}`,
+        `diagnosis: ${shown(describeDiagnosis(submission.diagnosis))}. ${verdictText(submission)}`,
       ),
     ),
     ...(run.needsSetting && run.guessesLeft > 0 ? [paragraph(settingReminder)] : []),
@@ -68,32 +69,32 @@ export function decisionLines({ decision }: DrillProgress): readonly string[] {
     questionText(decision),
     ...decision.choices.map(
       (choice, index) =>
-        `${index + 1}. ${textIn(choice, 'en')}${decision.answer === index + 1 ? ' (correct)' : ''}`,
+        `${index + 1}. ${drillText(choice)}${decision.answer === index + 1 ? ' (correct)' : ''}`,
     ),
-    decision.made === null ? 'Answer with `muster drill decide NUMBER`.' : outcomeText(decision.made),
+    decision.made === null ? `Answer with \`${muster()} drill decide NUMBER\`.` : outcomeText(decision.made),
   ];
 }
 
 export function outcomeText({ right, outcome, clue }: CommandOutput<'drill.decide'>): string {
   return [
-    `${right ? 'Correct' : 'Incorrect'}. ${textIn(outcome, 'en')}`,
-    ...(clue === undefined ? [] : [`The evidence: ${textIn(clue.text, 'en')}`]),
+    `${right ? 'Correct' : 'Incorrect'}. ${drillText(outcome)}`,
+    ...(clue === undefined ? [] : [`The evidence: ${drillText(clue.text)}`]),
     ...(clue?.excerpt ? [escapeControls(clue.excerpt)] : []),
   ].join(' ');
 }
 
 export function walkthroughText({ text, command, member }: WalkthroughStep): string {
   const shell = member === undefined ? 'a shell' : `the shell of server ${member}`;
-  return `${textIn(text, 'en')}${command === undefined ? '' : ` In ${shell}: \`${command}\``}`;
+  return `${drillText(text)}${command === undefined ? '' : ` In ${shell}: \`${command}\``}`;
 }
 
 export function copyQuestion(members: readonly number[]): string {
-  return `Muster has found no copy of the data of server ${members.join(' or ')}. Where is it? Answer with \`muster drill copy PATH\`, or \`muster drill copy none\`.`;
+  return `Muster has found no copy of the data of server ${members.join(' or ')}. Where is it? Answer with \`${muster()} drill copy PATH\`, or \`${muster()} drill copy none\`.`;
 }
 
 export function nextStepText({ kind, text, member }: TutorialStep): string {
   const command = {
-    begin: 'Run `muster drill begin`.',
+    begin: `Run \`${muster()} drill begin\`.`,
     watch: '',
     declare: 'Type `declare`.',
     decide: 'Type `decide` and the number of your choice.',
@@ -102,12 +103,12 @@ export function nextStepText({ kind, text, member }: TutorialStep): string {
     repair: member === undefined ? 'Type `briefing` to see them.' : `Type \`start ${member}\`.`,
     hold: '',
   }[kind];
-  return `Next: ${text} ${command}`.trimEnd();
+  return `Next: ${shown(text)} ${command}`.trimEnd();
 }
 
 /** An unsafe action is explained on its own line. */
 export function failureText({ failure }: DrillProgress): string {
-  return `This run can no longer be passed. ${failure} Continue for practice, or see the debrief with \`muster drill finish\`.`;
+  return `This run can no longer be passed. ${shown(failure)} Continue for practice, or see the debrief with \`${muster()} drill finish\`.`;
 }
 
 export function verdictText(verdict: Omit<SubmittedDiagnosis, 'atMs' | 'diagnosis'>): string {
@@ -130,11 +131,11 @@ export function repairPriceLines({
   return [
     ...(withoutTarget > 0
       ? [
-          `\`muster fault repair\` costs ${withoutTarget} points unless it names the member or client${other > 0 ? ' and follows a correct diagnosis' : ''}.`,
+          `\`${muster()} fault repair\` costs ${withoutTarget} points unless it names the member or client${other > 0 ? ' and follows a correct diagnosis' : ''}.`,
         ]
       : []),
     ...(configuration > 0
-      ? [`Fixing the configuration with \`muster fault repair\` costs ${configuration} points.`]
+      ? [`Fixing the configuration with \`${muster()} fault repair\` costs ${configuration} points.`]
       : []),
   ];
 }

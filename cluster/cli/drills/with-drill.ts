@@ -5,6 +5,7 @@ import type { InstanceClient, InstanceOptions } from '../shared/instance-client.
 import { withInstance } from '../shared/instance-client.ts';
 import type { CliFailure } from '../shared/outcome.ts';
 import { exitCodes } from '../shared/outcome.ts';
+import { cliMessage } from '../shared/wording.ts';
 
 export function withDrill(
   options: InstanceOptions,
@@ -18,6 +19,6 @@ export const noDrill = {
   code: 'noDrill',
   what: 'No drill is running on this ensemble.',
   meaning: '',
-  todo: 'Start one with `muster drill run ID`.',
+  todo: cliMessage`Start one with \`muster drill run ID\`.`,
   facts: {},
 } as const;

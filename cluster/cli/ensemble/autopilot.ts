@@ -7,6 +7,7 @@ import { ok } from '#base/result.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
 import { formatOf, printResult } from '../shared/outcome.ts';
 import { table } from '../shared/table.ts';
+import { muster, shown } from '../shared/wording.ts';
 
 const policyDescriptions = {
   restartCrashed: 'restart a crashed member, unless it crashes repeatedly',
@@ -20,28 +21,28 @@ const policyDescriptions = {
   applySettings: 'apply pending settings with a rolling restart',
 } as const satisfies Record<AutopilotPolicy, string>;
 
-const help = `
+const help = () => `
 Policies:
 ${autopilotPolicy.options.map((policy) => `  ${policy.padEnd(17)} ${policyDescriptions[policy]}`).join('\n')}
 
 Apache ZooKeeper supports restartCrashed, resumePaused, restartStalled and backups.
 All policies are off by default. The autopilot never risks quorum or data;
-\`muster autopilot status\` lists the problems that need an operator.
+\`${muster()} autopilot status\` lists the problems that need an operator.
 
 Examples:
-  $ muster autopilot on
-  $ muster autopilot off replaceLost`;
+  $ ${muster()} autopilot on
+  $ ${muster()} autopilot off replaceLost`;
 
 export function addAutopilotCommand(program: Command): void {
   const autopilot = program
     .command('autopilot')
     .description('control automatic recovery')
-    .addHelpText('after', help);
+    .addHelpText('after', help());
   for (const name of ['on', 'off'] as const) {
     withInstanceOptions(autopilot.command(name))
       .description(`turn policies ${name}`)
       .argument('[policy...]', 'policy names (default: all)', parsePolicies)
-      .addHelpText('after', help)
+      .addHelpText('after', help())
       .action((policies: readonly AutopilotPolicy[] | undefined, options: InstanceOptions) =>
         setPolicies({ policies: policies ?? [], on: name === 'on' }, options),
       );
@@ -80,13 +81,15 @@ function statusText({ policies, needsPerson }: AutopilotView, nowMs: number): st
   const rows = policies.map(({ policy, on, last }) => [
     policy,
     on ? 'on' : 'off',
-    last === null ? '-' : `${durationText(nowMs - last.atMs)} ago: ${last.what}, because ${last.why}`,
+    last === null
+      ? '-'
+      : `${shown(durationText(nowMs - last.atMs))} ago: ${shown(last.what)}, because ${shown(last.why)}`,
   ]);
   const escalations = needsPerson.flatMap(({ what, todo, page }) => [
     '',
-    `Operator needed: ${what}`,
-    `  action   ${todo}`,
-    `  runbook  muster runbook ${page}`,
+    `Operator needed: ${shown(what)}`,
+    `  action   ${shown(todo)}`,
+    `  runbook  ${muster()} runbook ${page}`,
   ]);
   return [table([['policy', '', 'last action'], ...rows]), ...escalations].join('\n');
 }

@@ -3,6 +3,7 @@ import { type Command, InvalidArgumentError } from 'commander';
 import { createClientCertificate, prepareTls } from '#control/supervisor/certificates/tls-folder.ts';
 import { type FolderOptions, readOffline, withFolderOptions } from '../shared/offline-folder.ts';
 import { exitCodes, formatOf, printResult, reportFailure } from '../shared/outcome.ts';
+import { muster } from '../shared/wording.ts';
 
 export function addCertificatesCommand(program: Command): void {
   const command = program
@@ -18,8 +19,8 @@ export function addCertificatesCommand(program: Command): void {
         'A client needs ca.pem and its own PEM file, which contains its key and certificate.',
         '',
         'Example:',
-        '  $ muster certificates ann',
-        '  $ muster up --tls-port 2281',
+        `  $ ${muster()} certificates ann`,
+        `  $ ${muster()} up --tls-port 2281`,
       ].join('\n'),
     )
     .action(createCertificates);

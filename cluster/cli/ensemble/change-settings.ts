@@ -5,6 +5,7 @@ import { ok } from '#base/result.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
 import { formatOf, printResult } from '../shared/outcome.ts';
 import { table } from '../shared/table.ts';
+import { muster } from '../shared/wording.ts';
 import { type SettingsOptions, settingsUpdate, withSettingsOptions } from './settings.ts';
 
 /** Maps each setting to its option of `up` and `settings`. */
@@ -50,7 +51,7 @@ export function addSettingsCommand(program: Command): void {
     .command('settings')
     .description('show or change the settings of the running ensemble');
   withSettingsOptions(withInstanceOptions(command))
-    .addHelpText('after', '\nExample:\n  $ muster settings --max-client-cnxns 60 --quotas off')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} settings --max-client-cnxns 60 --quotas off`)
     .action(changeSettings);
 }
 

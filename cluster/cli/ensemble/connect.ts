@@ -41,6 +41,7 @@ import {
 import { connectionStore } from '../shared/select-connection.ts';
 import { stopSignals } from '../shared/stop-signals.ts';
 import { table } from '../shared/table.ts';
+import { cliMessage, muster, shown } from '../shared/wording.ts';
 import { openInBrowser } from './browser.ts';
 import { containFailures } from './contain-failures.ts';
 import { type TerminalOption, withTerminalKey, withTerminalOption } from './terminal-option.ts';
@@ -127,8 +128,8 @@ export function addConnectCommand(program: Command): void {
         'MUSTER_PASSWORD, MUSTER_KEY_PASSPHRASE and MUSTER_TRUSTSTORE_PASSPHRASE.',
         '',
         'Examples:',
-        '  $ muster connect zk1:2181,zk2:2181,zk3:2181/kafka --name kafka --environment staging',
-        '  $ muster connect zk1.example.com:2181 --name hbase --kerberos',
+        `  $ ${muster()} connect zk1:2181,zk2:2181,zk3:2181/kafka --name kafka --environment staging`,
+        `  $ ${muster()} connect zk1.example.com:2181 --name hbase --kerberos`,
       ].join('\n'),
     )
     .action(connect);
@@ -184,7 +185,7 @@ async function acceptLoss(connection: ConnectionView | undefined, command: Comma
     human:
       accepted === null
         ? `${connection.name} reports no loss, so nothing was accepted.`
-        : `${dataLossText(accepted)}\nAccepted this loss for ${connection.name} and its incidents.`,
+        : `${shown(dataLossText(accepted))}\nAccepted this loss for ${connection.name} and its incidents.`,
     json: { accepted },
   });
 }
@@ -229,7 +230,9 @@ async function saveConnection(
     return fail(usageFailure(`The keytab ${options.keytab} does not exist.`, 'Check its path.'));
   const parsed = connectionSettings.safeParse(requested);
   if (!parsed.success)
-    return fail(usageFailure(`${describeProblem(parsed.error)}.`, 'See `muster connect --help`.'));
+    return fail(
+      usageFailure(`${describeProblem(parsed.error)}.`, cliMessage`See \`muster connect --help\`.`),
+    );
   const settings = parsed.data;
   const checked = checkSources(settings.hosts);
   if (!checked.ok) return fail(toCliFailure(checked.error));
@@ -289,7 +292,7 @@ function list(saved: readonly ConnectionView[], options: ConnectOptions): void {
   printResult(formatOf(options), {
     human:
       rows.length === 0
-        ? 'No saved connections. Add one with `muster connect HOST:PORT,HOST:PORT --name NAME`.'
+        ? `No saved connections. Add one with \`${muster()} connect HOST:PORT,HOST:PORT --name NAME\`.`
         : table([['name', 'environment', 'servers'], ...rows]),
     json: { connections: saved },
   });

@@ -14,6 +14,7 @@ import type { Reach } from '#features/production/outage/incident/connection-obse
 import { confirm, isInteractive } from '../shared/confirm.ts';
 import { type CliFailure, exitCodes, printError, showStatus, toCliFailure } from '../shared/outcome.ts';
 import { stopSignals } from '../shared/stop-signals.ts';
+import { muster, shown } from '../shared/wording.ts';
 
 export interface SourceOptions {
   readonly sudo?: true;
@@ -48,12 +49,12 @@ function hostOptions({ sudo, yes, onProgress }: SourceOptions, signal: AbortSign
     signal,
     async allowHelper(question) {
       showStatus(null);
-      return yes === true || (isInteractive() && confirm(String(question)));
+      return yes === true || (isInteractive() && confirm(shown(question)));
     },
     memory: new Map<string, string | undefined>(),
     onCommand: () => undefined,
-    onProgress: onProgress ?? ((text) => showStatus(String(text))),
-    onNotice: (text) => printError(String(text)),
+    onProgress: onProgress ?? ((text) => showStatus(shown(text))),
+    onNotice: (text) => printError(shown(text)),
   };
 }
 
@@ -83,7 +84,7 @@ export async function withHosts<Value>(
     return signal.aborted ? fail(interrupted) : result;
   } finally {
     for (const text of (await Promise.all(hosts.map((host) => host.release()))).flat())
-      printError(String(text));
+      printError(shown(text));
     signals.release();
   }
 }
@@ -137,7 +138,7 @@ function describeCollection(
 ) {
   const others = otherServers(hosts, folder);
   const refusals = hosts.flatMap(({ name, refusal }) =>
-    refusal === null ? [] : `\`muster recover\` cannot repair ${name}. ${refusal}`,
+    refusal === null ? [] : `\`${muster()} recover\` cannot repair ${name}. ${shown(refusal)}`,
   );
   const words = [
     ...hosts.map(({ id }) => id),
@@ -145,12 +146,12 @@ function describeCollection(
     ...(sudo ? ['--sudo'] : []),
     ...(connection === undefined ? [] : ['--connection', connection]),
   ];
-  const recover = `To let Muster carry out the repair, run:\n  muster recover ${words.map(shellQuote).join(' ')}`;
+  const recover = `To let Muster carry out the repair, run:\n  ${muster()} recover ${words.map(shellQuote).join(' ')}`;
   return {
     isComplete: failures.length === 0,
     lines: [
       `The evidence is in ${folder}.`,
-      ...new Set(failures.map(({ error }) => `${error.what}\n  ${error.todo}`)),
+      ...new Set(failures.map(({ error }) => `${shown(error.what)}\n  ${shown(error.todo)}`)),
       ...others.map(
         ({ id, source }) =>
           `Server ${id} was not named, so it was not contacted. Its source is probably ${shellQuote(source)}`,

@@ -19,9 +19,11 @@ import {
   stepTitle,
 } from '#features/production/outage/diagnosis/report/labels.ts';
 import { printedPhases } from '#features/production/outage/repair-plan/phase-text.ts';
+import { type DisplayText, joinText, renderText } from '#i18n/message.ts';
 import { diagnosisMessages } from '#i18n/messages/diagnosis.en.ts';
 import { diagnosisReportMessages } from '#i18n/messages/diagnosis-report.en.ts';
 import { countText } from '../shared/count-text.ts';
+import { cliMessage, stored } from '../shared/wording.ts';
 import { fitTerminal } from '../shared/wrap.ts';
 
 interface TextOptions {
@@ -36,11 +38,13 @@ const listedFilesMax = 20;
 /** A longer name of the program appears only in the lines that are commands. */
 const commandInProseMax = 30;
 
-function prose(text: string): string {
+function prose(text: DisplayText): string {
   const command = typedCommand();
-  return fitTerminal(command.length > commandInProseMax ? text : withCommand(text, command), process.stdout);
+  const adapt = (words: string) => (command.length > commandInProseMax ? words : withCommand(words, command));
+  return fitTerminal(renderText(text, { adapt }), process.stdout);
 }
-const commandLine = (text: string): string => withCommand(text, typedCommand());
+const commandLine = (text: DisplayText): string =>
+  renderText(text, { adapt: (words) => withCommand(words, typedCommand()) });
 const section = (title: string, lines: readonly string[]): readonly string[] =>
   lines.length === 0 ? [] : [[title, ...lines].join('\n')];
 
@@ -61,20 +65,22 @@ export function diagnosisText(diagnosis: OutageDiagnosis, options: TextOptions):
   const missing = missingSteps(diagnosis);
   const rest = missing.length > 0 ? 'everything, and how to collect more evidence' : 'all evidence and steps';
   return [
-    ...(isActive && verification === null ? [] : [prose(String(verification ?? summary))]),
+    ...(isActive && verification === null ? [] : [prose(verification ?? summary)]),
     ...causesText(diagnosis, options),
     ...section(
       'Risks:',
       limited(
-        risks.map(({ what, server }) => prose(`  * ${server === undefined ? '' : `On ${server}: `}${what}`)),
+        risks.map(({ what, server }) =>
+          prose(cliMessage`  * ${server === undefined ? '' : `On ${stored(server)}: `}${what}`),
+        ),
         isActive ? undefined : risks.length,
       ),
     ),
     ...notes.map((note) => noteText(note, showsAll, isActive)),
     ...(diagnosis.nextStep === null ? [] : [nextStepText(diagnosis.nextStep)]),
     ...section(
-      String(diagnosisReportMessages.suggestions),
-      suggestedPages.map((page) => commandLine(`  muster runbook ${page}`)),
+      stored(diagnosisReportMessages.suggestions),
+      suggestedPages.map((page) => commandLine(cliMessage`  muster runbook ${page}`)),
     ),
     ...section(
       'History, followed by a recovery:',
@@ -84,7 +90,8 @@ export function diagnosisText(diagnosis: OutageDiagnosis, options: TextOptions):
       'Summary of the logs:',
       limited(
         (isActive && !showsAll ? [] : activity).map(
-          ({ what, example }) => prose(`  * ${what}`) + (example === null ? '' : `\n      ${example}`),
+          ({ what, example }) =>
+            prose(cliMessage`  * ${what}`) + (example === null ? '' : `\n      ${example}`),
         ),
         showsAll ? activity.length : 2 * short.listItems,
       ),
@@ -96,9 +103,9 @@ export function diagnosisText(diagnosis: OutageDiagnosis, options: TextOptions):
         unrecognized
           .filter(
             ({ reason }) =>
-              showsAll || inputs.length === 0 || String(reason) !== String(diagnosisMessages.emptyFile),
+              showsAll || inputs.length === 0 || stored(reason) !== stored(diagnosisMessages.emptyFile),
           )
-          .map(({ file, reason }) => `  ${oneLine(file)}: ${reason}`),
+          .map(({ file, reason }) => `  ${oneLine(file)}: ${stored(reason)}`),
         showsAll ? listedFilesMax : undefined,
       ),
     ),
@@ -118,17 +125,17 @@ export function causesText({ causes, plan }: OutageDiagnosis, options: TextOptio
   const groups = groupCauses(causes.filter(({ state }) => state === 'active'));
   const texts = groups.flatMap(({ cause, members }, index) => {
     const { title, what, fix, alternatives, evidence, page, drill, consequenceOf } = cause;
-    const name = `${title}${members.length > 1 ? ` (servers ${members.join(', ')})` : ''}`;
+    const name = `${stored(title)}${members.length > 1 ? ` (servers ${members.join(', ')})` : ''}`;
     if (consequenceOf !== null)
       return [
-        prose(`Consequence: ${name}. ${what}`),
+        prose(cliMessage`Consequence: ${name}. ${what}`),
         ...(showsAll ? evidenceLines(evidence, true) : []),
       ].join('\n');
     const isDetailed = showsAll || index === 0;
     return [
       `${index === 0 ? 'Cause' : 'Further cause'}: ${name}`,
-      prose(`  ${what}`),
-      ...(fix === null ? [] : [prose(`  Fix: ${fix}`)]),
+      prose(cliMessage`  ${what}`),
+      ...(fix === null ? [] : [prose(cliMessage`  Fix: ${fix}`)]),
       ...evidenceLines(
         showsAll ? evidence : keyLines(evidence, isDetailed ? short.evidenceLines : 1),
         showsAll,
@@ -137,12 +144,12 @@ export function causesText({ causes, plan }: OutageDiagnosis, options: TextOptio
         ? [
             ...section(
               '  Other possibilities:',
-              alternatives.map((text) => prose(`  * ${text}`)),
+              alternatives.map((text) => prose(cliMessage`  * ${text}`)),
             ),
-            commandLine(`  runbook   muster runbook ${page}`),
+            commandLine(cliMessage`  runbook   muster runbook ${page}`),
           ]
         : []),
-      ...(showsAll && drill !== null ? [commandLine(`  practise  muster drill run ${drill}`)] : []),
+      ...(showsAll && drill !== null ? [commandLine(cliMessage`  practise  muster drill run ${drill}`)] : []),
     ].join('\n');
   });
   return [...texts, ...(plan === null ? [] : planText(plan, options))];
@@ -153,29 +160,30 @@ function planText(
   { summary, steps, isOptional, kind, confirm }: RepairPlan,
   { showsAll, hasSources }: TextOptions,
 ): readonly string[] {
-  const lines = summary.map((text) => prose(`  * ${text}`));
+  const lines = summary.map((text) => prose(cliMessage`  * ${text}`));
   if (showsAll) return section('Plan:', [...lines, ...(lines.length > 0 ? [''] : []), ...stepLines(steps)]);
   if (isOptional) return section('Next:', lines);
   if (steps.length === 0 && kind === 'blocked' && confirm === null) return section('Plan:', lines);
   const recover =
-    hasSources || kind === 'advice' ? '' : '`muster recover ssh://HOST ...` carries out the plan. ';
+    hasSources || kind === 'advice'
+      ? ''
+      : cliMessage`\`muster recover ssh://HOST ...\` carries out the plan. `;
   return section('Plan:', [
     ...lines,
     ...(kind === 'blocked'
       ? []
-      : printedPhases(steps).map(({ text }, index) => prose(`  ${index + 1}. ${text}`))),
-    prose(`  ${recover}--all prints its commands, which check that each step is safe.`),
+      : printedPhases(steps).map(({ text }, index) => prose(cliMessage`  ${index + 1}. ${text}`))),
+    prose(cliMessage`  ${recover}--all prints its commands, which check that each step is safe.`),
   ]);
 }
 
-const actionTexts: Readonly<Record<MissingEvidence['actions'][number], string>> = {
-  collect:
-    'Run `muster diagnose ssh://HOST`, or name `docker://CONTAINER`, `k8s://NAMESPACE/POD` or `local://`.',
+const actionTexts: Readonly<Record<MissingEvidence['actions'][number], DisplayText>> = {
+  collect: cliMessage`Run \`muster diagnose ssh://HOST\`, or name \`docker://CONTAINER\`, \`k8s://NAMESPACE/POD\` or \`local://\`.`,
   report: 'To ask others, add `--report FILE --replace-hosts` and share that file.',
 };
 
 const nextStepText = ({ what, actions }: MissingEvidence): string =>
-  prose([what, ...actions.map((action) => actionTexts[action])].join(' '));
+  prose(joinText([what, ...actions.map((action) => actionTexts[action])], ' '));
 
 function noteText({ kind, what, evidence }: LogNote, showsAll: boolean, hasCause: boolean): string {
   const lines = showsAll
@@ -183,7 +191,7 @@ function noteText({ kind, what, evidence }: LogNote, showsAll: boolean, hasCause
     : kind === 'explained'
       ? evidence.slice(0, 2)
       : evidence.slice(hasCause ? -2 : 0);
-  return [prose(String(what)), ...evidenceLines(lines, showsAll)].join('\n');
+  return [prose(what), ...evidenceLines(lines, showsAll)].join('\n');
 }
 
 /** Lines that name an exception are preferred. Frames and repetitions are left out. */
@@ -201,7 +209,7 @@ function keyLines(evidence: readonly EvidenceLine[], count: number): readonly Ev
 function historyLine({ title, server, lastAt, evidence }: DiagnosedCause): string {
   const time =
     lastAt === null ? '' : `, last at ${new Date(lastAt).toISOString().slice(0, 19).replace('T', ' ')}`;
-  return `  ${title}${server === undefined ? '' : ` on ${server}`}${time} (${evidence.slice(-1).map(location)})`;
+  return `  ${stored(title)}${server === undefined ? '' : ` on ${stored(server)}`}${time} (${evidence.slice(-1).map(location)})`;
 }
 
 /** A file's name can contain a line break. */
@@ -219,11 +227,16 @@ function evidenceLines(evidence: readonly EvidenceLine[], isWhole: boolean): rea
 
 function stepLines(steps: readonly PlanStep[]): readonly string[] {
   return shownSteps(steps).flatMap((step, index) => [
-    ...(phaseTitle(steps, index) === null ? [] : [`  ${phaseTitle(steps, index)}:`]),
-    prose(`  ${index + 1}. ${stepTitle(step)}`),
+    ...(phaseTitle(steps, index) === null ? [] : [`  ${stored(phaseTitle(steps, index))}:`]),
+    prose(cliMessage`  ${index + 1}. ${stepTitle(step)}`),
     ...(step.command === null
       ? []
-      : [(step.runOn === 'local' ? commandLine : String)(step.command.replace(/^/gm, '       '))]),
-    ...(stepOutcome(step) === '' ? [] : [prose(`     ${stepOutcome(step)}`)]),
+      : [
+          withCommand(
+            step.command.replace(/^/gm, '       '),
+            step.runOn === 'local' ? typedCommand() : 'muster',
+          ),
+        ]),
+    ...(stepOutcome(step) === '' ? [] : [prose(cliMessage`     ${stepOutcome(step)}`)]),
   ]);
 }

@@ -30,6 +30,7 @@ import { configuredDirectories } from '#zookeeper-files/input/configured-directo
 import { standardInput } from '#zookeeper-files/input/input-files.ts';
 import { showFileProgress } from '../shared/file-progress.ts';
 import { type CliFailure, printError, showStatus, toCliFailure, usageFailure } from '../shared/outcome.ts';
+import { shown } from '../shared/wording.ts';
 
 export interface ReportOptions {
   readonly report?: string;
@@ -90,7 +91,7 @@ export async function prepareDiagnosis(
           incident: null,
           isDryRun: true,
           reach,
-          notify: (text) => printError(String(text)),
+          notify: (text) => printError(shown(text)),
         });
   return async (folder = ''): Promise<Result<OutageDiagnosis, CliFailure>> => {
     if (files.includes(standardInput) && process.stdin.isTTY)

@@ -21,6 +21,7 @@ import { type TargetOptions, withTarget } from '../shared/instance-connection.ts
 import type { CliFailure } from '../shared/outcome.ts';
 import { exitCodes, formatOf, printLine, printResult } from '../shared/outcome.ts';
 import { fitTable } from '../shared/table.ts';
+import { cliMessage, muster, shown } from '../shared/wording.ts';
 import type { PlanChoices } from './doctor-evidence.ts';
 import { nextStepLines, readNextStep, stepJson } from './next-step.ts';
 import { type ClientState, healthSentence, readClientState } from './status.ts';
@@ -30,8 +31,8 @@ const withheld: CliFailure = {
   exit: exitCodes.refused,
   code: 'unassisted',
   what: 'Findings are withheld in an unassisted drill.',
-  meaning: 'The runbook is still available: `muster runbook`.',
-  todo: `Run \`muster drill doctor\` to see them for ${helpPrices(true).doctor} points.`,
+  meaning: cliMessage`The runbook is still available: \`muster runbook\`.`,
+  todo: cliMessage`Run \`muster drill doctor\` to see them for ${helpPrices(true).doctor} points.`,
   facts: {},
 };
 
@@ -43,7 +44,7 @@ export function printFindings(options: TargetOptions & Pick<PlanChoices, 'confir
       if (!status.ok) return status;
       const result = remoteFindings(status.value);
       printResult(formatOf(options), {
-        human: `${result.human}\n\n${filesNotChecked}`,
+        human: `${result.human}\n\n${filesNotChecked()}`,
         json: { ...result.json, filesChecked: false },
       });
       if (result.hasProblems) process.exitCode = exitCodes.refused;
@@ -96,9 +97,9 @@ export function printFindings(options: TargetOptions & Pick<PlanChoices, 'confir
   });
 }
 
-const filesNotChecked =
-  'The servers’ files were not checked. Before a restart, add --hosts, or run `muster doctor ssh://HOST...` with every server.';
-const diagnosisHint = 'For a diagnosis, run `muster diagnose ssh://HOST...` with every server.';
+const filesNotChecked = () =>
+  `The servers’ files were not checked. Before a restart, add --hosts, or run \`${muster()} doctor ssh://HOST...\` with every server.`;
+const diagnosisHint = () => `For a diagnosis, run \`${muster()} diagnose ssh://HOST...\` with every server.`;
 
 /** A single poll does not show when a problem began, so the text omits that. */
 export function remoteFindings(status: RemoteStatus) {
@@ -106,14 +107,14 @@ export function remoteFindings(status: RemoteStatus) {
   // A connection that names only some of the servers is unconfirmed, but that alone is no problem.
   const hasProblems =
     !['healthy', 'unverified'].includes(health.level) || findings.some(({ impact }) => impact !== 'nothing');
-  const lines = findings.flatMap(({ what, todo, page }) => [String(what), ...adviceLines(todo, page), '']);
+  const lines = findings.flatMap(({ what, todo, page }) => [shown(what), ...adviceLines(todo, page), '']);
   return {
     hasProblems,
     human: [
       remoteHealthSentence(health),
       '',
       ...lines,
-      ...(hasProblems ? [diagnosisHint, ''] : []),
+      ...(hasProblems ? [diagnosisHint(), ''] : []),
       serverTable(status),
     ].join('\n'),
     json: {
@@ -131,7 +132,7 @@ export function remoteFindings(status: RemoteStatus) {
 }
 
 function adviceLines(todo: DisplayText, page: string | null): readonly string[] {
-  return [`  action   ${todo}`, ...(page === null ? [] : [`  runbook  muster runbook ${page}`])];
+  return [`  action   ${shown(todo)}`, ...(page === null ? [] : [`  runbook  ${muster()} runbook ${page}`])];
 }
 
 function findingJson(finding: Finding, ensemble: EnsembleView, step: NextStep | null) {
@@ -159,7 +160,7 @@ export function doctorText(
     '',
   ]);
   const escalations = autopilot.needsPerson.flatMap(({ what, todo, page }) => [
-    `Autopilot needs an operator: ${what}`,
+    `Autopilot needs an operator: ${shown(what)}`,
     ...adviceLines(todo, page),
     '',
   ]);
@@ -195,9 +196,9 @@ function findingLines(
     step,
   }: { readonly ensemble: EnsembleView; readonly nowMs: number; readonly step: NextStep | null },
 ): readonly string[] {
-  const since = `${new Date(finding.sinceMs).toLocaleTimeString('en-GB')}, for ${durationText(nowMs - finding.sinceMs)}`;
+  const since = `${new Date(finding.sinceMs).toLocaleTimeString('en-GB')}, for ${shown(durationText(nowMs - finding.sinceMs))}`;
   return [
-    String(asTitle(findingText(finding, ensemble.engine))),
+    shown(asTitle(findingText(finding, ensemble.engine))),
     `  since    ${since}`,
     ...details(finding, ensemble).map((line, index) => `  ${index === 0 ? 'details' : '       '}  ${line}`),
     ...adviceLines(findingTodo(finding, ensemble, step), runbookPageOf(finding, ensemble.engine)),
@@ -208,7 +209,7 @@ function details(finding: Finding, { members }: EnsembleView): readonly string[]
   const [id] = membersOf(finding);
   const member = members.find((candidate) => candidate.id === id);
   if ('lastOutput' in finding) {
-    const lastOutput = finding.lastOutput === null ? [] : [`last output: ${finding.lastOutput}`];
+    const lastOutput = finding.lastOutput === null ? [] : [`last output: ${shown(finding.lastOutput)}`];
     const configured = finding.kind === 'directoryRefused' ? finding.configured : undefined;
     return [
       ...(configured === undefined

@@ -5,6 +5,7 @@ import { quoteArgument } from '#control/console-server/invocation.ts';
 import { serviceMessages } from '#i18n/messages/service.en.ts';
 import { findingsText, risksText, verdictText } from '../shared/restart-check-text.ts';
 import { type NextCommand, serviceText } from '../shared/service-text.ts';
+import { cliMessage } from '../shared/wording.ts';
 
 /** These risks are the same on most days, and would distract from an obstacle. */
 const recurringRisks = ['noAutopurge', 'releaseDefect', 'backup'];
@@ -12,7 +13,7 @@ const recurringRisks = ['noAutopurge', 'releaseDefect', 'backup'];
 /** `target` has the arguments that name the servers again. */
 function nextCommand({ isSafe, servers, risks }: RestartCheck, target: readonly string[]): NextCommand {
   const command = (name: string, ...more: string[]) =>
-    ['muster', name, ...[...target, ...more].map((word) => quoteArgument(word))].join(' ');
+    cliMessage`muster ${[name, ...[...target, ...more].map((word) => quoteArgument(word))].join(' ')}`;
   const obstacles = servers.flatMap((server) => server.obstacles);
   if (risks.some(({ risk }) => risk === 'dataLoss'))
     return { heading: 'To compare the data, run:', command: command('recover') };

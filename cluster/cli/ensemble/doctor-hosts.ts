@@ -18,6 +18,7 @@ import {
 } from '../shared/outcome.ts';
 import { progressPrinter } from '../shared/progress-printer.ts';
 import { selectConnection } from '../shared/select-connection.ts';
+import { shown } from '../shared/wording.ts';
 import { reachOf, type SourceOptions, withHosts } from './diagnose-hosts.ts';
 import { restartCheckText } from './doctor-hosts-text.ts';
 
@@ -45,7 +46,7 @@ export async function printRestartCheck(
             sources,
             connection,
             withTrial: options.trial,
-            operator: { report: (text) => printError(String(text)) },
+            operator: { report: (text) => printError(shown(text)) },
             onProgress,
             signal,
           }),

@@ -18,47 +18,47 @@ import {
   reportFailure,
   toCliFailure,
   usageFailure,
-  withInstalledCommand,
 } from '../shared/outcome.ts';
+import { cliMessage, muster } from '../shared/wording.ts';
 import type { HostsDiagnosis, SourceOptions } from './diagnose-hosts.ts';
 import type { PlanChoices, ReportOptions } from './doctor-evidence.ts';
 import { printFindings, remoteFindings } from './doctor-findings.ts';
 import { pagesForErrors, printRunbook, saveRoutineScript } from './runbook-pages.ts';
 
-const help = `
+const help = () => `
 Without servers, lists findings by severity; the exit code is 1 if there is a problem.
 With servers, it reads their files, says whether each is safe to restart, and lists the risks. It changes no file
 and runs no start script. After a change, it starts an empty trial server on the host for a few seconds, unless you
 pass --no-trial. The exit code is 0 only if every server is safe to restart.
 
 Examples:
-  $ muster doctor
-  $ muster doctor ssh://zk-1 ssh://zk-2 ssh://zk-3
-  $ muster doctor --connection kafka`;
+  $ ${muster()} doctor
+  $ ${muster()} doctor ssh://zk-1 ssh://zk-2 ssh://zk-3
+  $ ${muster()} doctor --connection kafka`;
 
-const diagnoseHelp = `
+const diagnoseHelp = () => `
 Reads the logs of servers and clients, the output of start scripts and four-letter words, configuration files,
 listings and data directories. It needs no ensemble. The exit code is 1 if a cause is active, a collection
 has failed or --verify fails.
 
 A server is collected into a new folder evidence-N, and is not changed. Name it as
 ssh://[USER@]HOST[:PORT][/CONFIG], local://[/CONFIG], docker://CONTAINER, k8s://NAMESPACE/POD or
-k8s://NAMESPACE/statefulset/NAME. Without access from this computer, use "muster collect".
+k8s://NAMESPACE/statefulset/NAME. Without access from this computer, use "${muster()} collect".
 
 Examples:
-  $ muster diagnose ssh://zk-1 ssh://zk-2 ssh://zk-3 --sudo
-  $ muster diagnose zk-1/ zk-2/ support-bundle.tar.gz
-  $ muster diagnose kafka/server.log --report outage.html
-  $ kubectl logs zk-0 | muster diagnose -`;
+  $ ${muster()} diagnose ssh://zk-1 ssh://zk-2 ssh://zk-3 --sudo
+  $ ${muster()} diagnose zk-1/ zk-2/ support-bundle.tar.gz
+  $ ${muster()} diagnose kafka/server.log --report outage.html
+  $ kubectl logs zk-0 | ${muster()} diagnose -`;
 
-const runbookHelp = `
+const runbookHelp = () => `
 A page gives the symptoms, causes, checks and recovery steps of one problem.
 
 Examples:
-  $ muster runbook
-  $ muster runbook zookeeper-disk-full
-  $ muster runbook zookeeper-routine --script zk-routine.sh
-  $ muster runbook pages older than the last zxid`;
+  $ ${muster()} runbook
+  $ ${muster()} runbook zookeeper-disk-full
+  $ ${muster()} runbook zookeeper-routine --script zk-routine.sh
+  $ ${muster()} runbook pages older than the last zxid`;
 
 interface DoctorOptions extends TargetOptions, Pick<SourceOptions, 'sudo' | 'yes'> {
   readonly hosts?: true;
@@ -137,7 +137,7 @@ export function addDoctorCommands(program: Command): void {
     .argument('[servers...]', 'servers to check before a restart, such as ssh://HOST')
     .option('--hosts', 'with --connection: check whether its saved hosts are safe to restart')
     .option('--no-trial', 'with servers: only read, and start no trial server')
-    .addHelpText('after', help)
+    .addHelpText('after', help())
     .action(async (servers: readonly string[], options: DoctorOptions) => {
       if (servers.length === 0 && !options.hosts && !options.sudo && !options.yes)
         return printFindings(options);
@@ -156,7 +156,7 @@ export function addDoctorCommands(program: Command): void {
     .option('--report <file>', 'also write a new .html or Markdown file, without secrets')
     .option('--replace-hosts', 'with --report: replace host names and addresses')
     .option('--json', 'print one JSON object instead of text')
-    .addHelpText('after', diagnoseHelp)
+    .addHelpText('after', diagnoseHelp())
     .action(runDiagnose);
   for (const option of planOptions()) diagnose.addOption(option);
   program
@@ -166,7 +166,7 @@ export function addDoctorCommands(program: Command): void {
     .argument('[words...]', 'after "pages": words or a log line to search for')
     .option('--script <file>', 'with zookeeper-routine: write its shell functions to a new file')
     .option('--json', 'print one JSON object instead of text')
-    .addHelpText('after', runbookHelp)
+    .addHelpText('after', runbookHelp())
     .action(
       (page: string, words: readonly string[], options: TargetOptions & { readonly script?: string }) =>
         options.script === undefined
@@ -181,16 +181,21 @@ async function checkServers(
 ): Promise<Result<null, CliFailure>> {
   const other = named.find((name) => !isHostSource(name));
   if (other !== undefined)
-    return fail(usageFailure(`"${other}" is not a server.`, 'Name each as in `muster doctor ssh://zk-1`.'));
+    return fail(
+      usageFailure(`"${other}" is not a server.`, cliMessage`Name each as in \`muster doctor ssh://zk-1\`.`),
+    );
   if (named.length === 0 && !options.hosts)
     return fail(
-      usageFailure('--sudo and --yes need servers.', 'Name them, as in `muster doctor ssh://zk-1`.'),
+      usageFailure(
+        '--sudo and --yes need servers.',
+        cliMessage`Name them, as in \`muster doctor ssh://zk-1\`.`,
+      ),
     );
   if (named.length === 0 && options.connection === undefined)
     return fail(
       usageFailure(
         '--hosts needs --connection.',
-        'Add it, or name the servers, as in `muster doctor ssh://zk-1`.',
+        cliMessage`Add it, or name the servers, as in \`muster doctor ssh://zk-1\`.`,
       ),
     );
   await reportAssistance(named);
@@ -220,14 +225,13 @@ async function savedHosts(connection: string | undefined): Promise<Result<readon
     return fail(
       usageFailure(
         'No server or file was named.',
-        'Name one, as in `muster diagnose ssh://zk-1`. To check a running ensemble, run `muster doctor`.',
+        cliMessage`Name one, as in \`muster diagnose ssh://zk-1\`. To check a running ensemble, run \`muster doctor\`.`,
       ),
     );
   const stored = (await import('../shared/select-connection.ts')).connectionStore().all();
   if (!stored.ok) return fail(toCliFailure(stored.error));
   const { hosts = [] } = stored.value.find(({ name }) => name === connection) ?? {};
-  const todo =
-    'Name servers or files, or save the hosts with `muster connect NAME --hosts SOURCES --save-only`.';
+  const todo = cliMessage`Name servers or files, or save the hosts with \`muster connect NAME --hosts SOURCES --save-only\`.`;
   return hosts.length > 0 ? ok(hosts) : fail(usageFailure(`${connection} has no saved hosts.`, todo));
 }
 
@@ -272,7 +276,7 @@ async function printDiagnosis(
     suggestedPages,
     hasSources: collection !== undefined,
   };
-  const notes = collection === undefined ? '' : withInstalledCommand(`\n${collection.lines.join('\n')}`);
+  const notes = collection === undefined ? '' : `\n${collection.lines.join('\n')}`;
   // A printed collection command that cannot reach its server leaves an archive that cannot be read.
   const isIncomplete =
     collection?.isComplete === false ||

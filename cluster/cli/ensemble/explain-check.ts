@@ -8,6 +8,7 @@ import { ok } from '#base/result.ts';
 import { countText } from '../shared/count-text.ts';
 import { type InstanceOptions, withInstance } from '../shared/instance-client.ts';
 import { exitCodes, formatOf, printResult } from '../shared/outcome.ts';
+import { shown } from '../shared/wording.ts';
 
 const pollMs = 200;
 const itemsListedMax = 5;
@@ -37,8 +38,8 @@ export function checkRecovery({
 
 /** Items with the same advice are listed together, and followed by it. Many of them take one line. */
 export function outstandingLines(items: readonly OutstandingItem[]): readonly string[] {
-  return [...new Set(items.map(({ advice }) => String(advice)))].flatMap((advice) => {
-    const texts = items.filter((item) => String(item.advice) === advice).map(({ text }) => String(text));
+  return [...new Set(items.map(({ advice }) => shown(advice)))].flatMap((advice) => {
+    const texts = items.filter((item) => shown(item.advice) === advice).map(({ text }) => shown(text));
     const more = `${texts[0]} At least ${texts.length - 1} more are missing in this way; --json lists them.`;
     return [...(texts.length > itemsListedMax ? [more] : texts), `  ${advice}`];
   });
@@ -55,10 +56,9 @@ function checkText(
     notes.length === 0 ? `Recovered: ${passed}.` : `Muster cannot confirm a recovery, although ${passed}:`;
   return [
     isRecovered ? headline : `Not recovered${subtree}:`,
-    ...[...obstacles, ...outstandingLines(outstanding), ...notes].map((line) => `  ${line}`),
-    [
-      ...scope,
-      ...(present.sessions === 0 ? [] : [`The connected applications have ${holdings}${subtree}.`]),
-    ].join(' '),
+    ...[...obstacles, ...outstandingLines(outstanding), ...notes].map((line) => `  ${shown(line)}`),
+    [...scope, ...(present.sessions === 0 ? [] : [`The connected applications have ${holdings}${subtree}.`])]
+      .map(shown)
+      .join(' '),
   ].join('\n');
 }

@@ -11,6 +11,7 @@ import { accountMessages } from '#i18n/messages/account.en.ts';
 import { withInstance, withPracticeOptions } from '../shared/instance-client.ts';
 import { integerParser, parseDuration } from '../shared/option-values.ts';
 import { formatOf, printResult } from '../shared/outcome.ts';
+import { muster, shown } from '../shared/wording.ts';
 import { type CheckOptions, checkRecovery, outstandingLines } from './explain-check.ts';
 import { dataOption, nextStepLines, readNextStep, stepJson } from './next-step.ts';
 import { laneLines } from './timeline-text.ts';
@@ -18,7 +19,7 @@ import { laneLines } from './timeline-text.ts';
 const clientsListedMax = 1_000;
 const clientLanesMax = 8;
 
-const help = `
+const help = () => `
 Without a number, it prints the latest failure, and the summary of each earlier one with an undismissed loss.
 During a drill, the account is withheld until the debrief.
 
@@ -27,10 +28,10 @@ they have as many ephemeral znodes, candidates and watches as before, and no ses
 after the timeout, and for a --path that no application has used.
 
 Examples:
-  $ muster explain
-  $ muster explain --all --json
-  $ muster explain 2 --dismiss
-  $ muster explain --check --timeout 30s --path /services`;
+  $ ${muster()} explain
+  $ ${muster()} explain --all --json
+  $ ${muster()} explain 2 --dismiss
+  $ ${muster()} explain --check --timeout 30s --path /services`;
 
 type Options = CheckOptions & { readonly check?: true; readonly all?: true; readonly dismiss?: true };
 
@@ -48,7 +49,7 @@ export function addExplainCommand(program: Command): void {
     )
     .option('--timeout <duration>', 'with --check: the longest time to wait (default: 30s)', parseDuration)
     .option('--path <path>', 'with --check: consider only this subtree')
-    .addHelpText('after', help)
+    .addHelpText('after', help())
     .action(explain);
 }
 
@@ -110,13 +111,13 @@ function accountBlocks(
   const period =
     endedAtMs === null ? `since ${clockTime(atMs)}` : `${clockTime(atMs)} to ${clockTime(endedAtMs)}`;
   return [
-    section(`Failure ${id} (${period}): ${summary.opening.headline}`, [
+    section(`Failure ${id} (${period}): ${shown(summary.opening.headline)}`, [
       ...openingLines(summary.opening),
-      `Cause    ${summary.headline}`,
-      `Service  ${summary.service} ${state ?? ''}`.trimEnd(),
-      `Data     ${summary.data}`,
-      `Clients  ${summary.clients}`,
-      ...(summary.workload ? [`Traffic  ${summary.workload.text}`] : []),
+      `Cause    ${shown(summary.headline)}`,
+      `Service  ${shown(summary.service)} ${shown(state ?? '')}`.trimEnd(),
+      `Data     ${shown(summary.data)}`,
+      `Clients  ${shown(summary.clients)}`,
+      ...(summary.workload ? [`Traffic  ${shown(summary.workload.text)}`] : []),
       ...repairLines(summary),
     ]),
     section('Timeline', lanes === undefined ? [] : laneLines(lanes)),
@@ -128,7 +129,7 @@ function accountBlocks(
     section('Clients', [
       ...clients.map(
         ({ name, session, text }) =>
-          `${String(name).includes(hexId(session)) ? name : `${name} (${hexId(session)})`}: ${text}`,
+          `${shown(shown(name).includes(hexId(session)) ? name : `${shown(name)} (${hexId(session)})`)}: ${shown(text)}`,
       ),
       ...(clientCount > clients.length
         ? [`${clientCount - clients.length} more clients were affected.`]
@@ -136,25 +137,29 @@ function accountBlocks(
     ]),
     section(
       'Events',
-      events.map((event) => `${clockTime(event.atMs)}  ${event.text}`),
+      events.map((event) => `${clockTime(event.atMs)}  ${shown(event.text)}`),
     ),
   ];
 }
 
 function openingLines({ reason, state, otherLosses }: AccountOpening): readonly string[] {
-  return [`Reason   ${reason}`, `Now      ${state}`, ...otherLosses.map((loss) => `Also     ${loss}`)];
+  return [
+    `Reason   ${shown(reason)}`,
+    `Now      ${shown(state)}`,
+    ...otherLosses.map((loss) => `Also     ${shown(loss)}`),
+  ];
 }
 
 function repairLines({ repair, timeToHealth, comparison }: FailureSummary): readonly string[] {
   const health =
-    comparison?.text ?? (timeToHealth && `Time to health: ${durationText(timeToHealth.durationMs)}.`);
-  return repair === null ? [] : [`Repair   ${repair} ${health ?? ''}`.trimEnd()];
+    comparison?.text ?? (timeToHealth && `Time to health: ${shown(durationText(timeToHealth.durationMs))}.`);
+  return repair === null ? [] : [`Repair   ${shown(repair)} ${shown(health ?? '')}`.trimEnd()];
 }
 
 function changeLines({ kind, text, writes, restore }: DataChange, options: Options): readonly string[] {
   return [
-    String(text),
-    ...(kind === 'deleted' ? [] : writes).map((group) => `  ${accountMessages.writeGroup(group)}`),
-    ...(restore === null ? [] : [`  To restore: muster ${restore.command}${dataOption(options)}`]),
+    shown(text),
+    ...(kind === 'deleted' ? [] : writes).map((group) => `  ${shown(accountMessages.writeGroup(group))}`),
+    ...(restore === null ? [] : [`  To restore: ${muster()} ${restore.command}${dataOption(options)}`]),
   ];
 }

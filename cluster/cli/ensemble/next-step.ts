@@ -5,8 +5,10 @@ import type { NextStep } from '#api/recovery/next-step.ts';
 import { durationText } from '#base/duration-text.ts';
 import { ok, type Result } from '#base/result.ts';
 import { quoteArgument } from '#control/console-server/invocation.ts';
+import type { DisplayText } from '#i18n/message.ts';
 import type { InstanceClient, InstanceOptions } from '../shared/instance-client.ts';
 import type { CliFailure } from '../shared/outcome.ts';
+import { cliMessage, shown } from '../shared/wording.ts';
 
 const pollMs = 100;
 const inspectionTimeoutMs = 60_000;
@@ -35,15 +37,15 @@ export function dataOption({ data }: InstanceOptions): string {
 }
 
 export function stepJson({ calls, ...step }: NextStep) {
-  return { ...step, commands: calls.map(({ command }) => `muster ${command}`) };
+  return { ...step, commands: calls.map(({ command }) => cliMessage`muster ${command}`) };
 }
 
 export function nextStepLines(step: NextStep): readonly string[] {
   const { title, why, preview, commands, dueAtMs, autopilot } = stepJson(step);
-  const labelled = (label: string, lines: readonly unknown[]) =>
-    lines.map((line, index) => `  ${(index === 0 ? label : '').padEnd(7)}  ${line}`);
+  const labelled = (label: string, lines: readonly DisplayText[]) =>
+    lines.map((line, index) => `  ${(index === 0 ? label : '').padEnd(7)}  ${shown(line)}`);
   return [
-    `Next step: ${title}`,
+    `Next step: ${shown(title)}`,
     ...labelled('why', [why]),
     ...labelled('preview', preview),
     ...labelled('run', commands),
@@ -52,8 +54,9 @@ export function nextStepLines(step: NextStep): readonly string[] {
   ];
 }
 
-const timeLeft = (atMs: number) => (atMs <= Date.now() ? 'now' : `in ${durationText(atMs - Date.now())}`);
+const timeLeft = (atMs: number) =>
+  atMs <= Date.now() ? 'now' : `in ${shown(durationText(atMs - Date.now()))}`;
 
 function autopilotLine({ atMs, text }: NonNullable<NextStep['autopilot']>): string {
-  return atMs === null ? String(text) : `${text} That is due ${timeLeft(atMs)}.`;
+  return atMs === null ? shown(text) : `${shown(text)} That is due ${timeLeft(atMs)}.`;
 }

@@ -5,6 +5,7 @@ import { unavailableReason } from '#api/engine/engine-capabilities.ts';
 import { engineTerms } from '#api/engine/engine-terms.ts';
 import type { EnsembleView, MemberView } from '#api/ensemble/ensemble.ts';
 import { table } from '../shared/table.ts';
+import { muster, shown } from '../shared/wording.ts';
 import { loginLines } from './login-lines.ts';
 import { engineLines } from './status.ts';
 import { tlsLines } from './tls-line.ts';
@@ -56,9 +57,9 @@ export function readyBlock(view: EnsembleView, { address, dataFolder, login }: I
     ...loginLines(login, view.connect),
     '',
     'Ctrl-C stops everything. In another terminal:',
-    '  muster status',
-    ...(unavailableReason(view.engine, 'serverFiles') === null ? ['  muster server shell 1'] : []),
-    '  muster --help',
+    `  ${muster()} status`,
+    ...(unavailableReason(view.engine, 'serverFiles') === null ? [`  ${muster()} server shell 1`] : []),
+    `  ${muster()} --help`,
   ].join('\n');
 }
 
@@ -68,14 +69,16 @@ function titleLines(view: EnsembleView): readonly string[] {
   if (leader !== null) return [`Muster is ready: ${working}, member ${leader} is the leader.`];
   if (isManual(view))
     return [
-      `Muster is ready. Elections are manual, so there is no leader yet. Elect one: muster campaign ${members[0]?.id ?? 1}`,
+      `Muster is ready. Elections are manual, so there is no leader yet. Elect one: ${muster()} campaign ${members[0]?.id ?? 1}`,
     ];
   return [
     `Muster is running without a leader: ${working}.`,
     ...members.flatMap(({ id, process }) =>
-      process.kind === 'crashed' && process.reason !== null ? [`  member ${id}: ${process.reason}`] : [],
+      process.kind === 'crashed' && process.reason !== null
+        ? [`  member ${id}: ${shown(process.reason)}`]
+        : [],
     ),
-    'Check whether recovery is needed: muster recover',
+    `Check whether recovery is needed: ${muster()} recover`,
   ];
 }
 

@@ -10,6 +10,7 @@ import { type RunbookPage, runbookPage, searchPages, suggestPages } from '#api/r
 import { tryFileOperation } from '#control/jobs/file-errors.ts';
 import { type Format, printResult, reportFailure, toCliFailure, usageFailure } from '../shared/outcome.ts';
 import { table } from '../shared/table.ts';
+import { cliMessage, ownWords } from '../shared/wording.ts';
 import { textWidth, wrap } from '../shared/wrap.ts';
 
 const suggestionsMax = 4;
@@ -19,12 +20,12 @@ export function printRunbook(page: string, words: readonly string[], format: For
     printList(words.join(' '), format);
   } else if (isPageName(page) && words.length === 0) {
     const { text } = readPage(page);
-    printResult(format, { human: wrapPage(text), json: { page, text } });
+    printResult(format, { human: wrapPage(ownWords(text)), json: { page, text } });
   } else {
     const asked = [page, ...words].join(' ');
     const similar = similarPages(pageNames.map(readPage), asked);
     const suggestion = similar.length === 0 ? '' : `Similar pages: ${similar.join(', ')}. `;
-    const todo = `${suggestion}Run \`muster runbook pages\` to list all pages, or add words to search them.`;
+    const todo = cliMessage`${suggestion}Run \`muster runbook pages\` to list all pages, or add words to search them.`;
     reportFailure(usageFailure(`The runbook has no page ${JSON.stringify(asked)}.`, todo), format);
   }
 }
@@ -32,7 +33,7 @@ export function printRunbook(page: string, words: readonly string[], format: For
 /** An operator may have added settings to an earlier script, so a different file is never replaced. */
 export async function saveRoutineScript(page: string, file: string, format: Format): Promise<void> {
   if (page !== 'zookeeper-routine') {
-    const todo = `Run \`muster runbook zookeeper-routine --script ${routineScript.fileName}\`.`;
+    const todo = cliMessage`Run \`muster runbook zookeeper-routine --script ${routineScript.fileName}\`.`;
     return reportFailure(usageFailure('Only the page zookeeper-routine has a script.', todo), format);
   }
   const written = await tryFileOperation(() => writeFile(file, routineScript.text, { flag: 'wx' }));

@@ -3,6 +3,7 @@ import { type Command, InvalidArgumentError } from 'commander';
 import type { SettingsUpdate } from '#api/ensemble/settings.ts';
 import { parseDurationMs } from '#base/duration.ts';
 import { integerParser, type OnOff, parseOnOff, withoutUndefined } from '../shared/option-values.ts';
+import { muster } from '../shared/wording.ts';
 import {
   type ClientOptions,
   clientSettingsUpdate,
@@ -25,7 +26,7 @@ export interface SettingsOptions extends ClientOptions {
 export function withSettingsOptions(command: Command): Command {
   command
     .optionsGroup('Ensemble settings (saved in the data folder):')
-    .option('--elections <mode>', 'automatic, or manual (only with `muster campaign`)', parseElections)
+    .option('--elections <mode>', `automatic, or manual (only with \`${muster()} campaign\`)`, parseElections)
     .option('--pre-vote <on|off>', 'run a pre-vote round before each election', parseOnOff)
     .option('--check-quorum <on|off>', 'make a leader step down when it loses quorum', parseOnOff)
     .option('--linearizable-reads <on|off>', 'perform an implicit sync before every read', parseOnOff)

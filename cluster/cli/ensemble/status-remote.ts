@@ -7,6 +7,7 @@ import type {
 } from '#api/remote/remote-status.ts';
 import { durationText } from '#base/duration-text.ts';
 import { fitTable } from '../shared/table.ts';
+import { shown } from '../shared/wording.ts';
 
 export const unresponsiveSentence = (unresponsive: number, total: number): string =>
   `Not responding: ${unresponsive} of ${total} voters, quorum unknown.`;
@@ -39,7 +40,7 @@ export function remoteStatusText(status: RemoteStatus, connect: string): string 
   const readOnly = session.kind === 'connected' && session.isReadOnly ? ' (read-only)' : '';
   return [
     remoteHealthSentence(health),
-    ...findings.map(({ what }) => `  ${what}`),
+    ...findings.map(({ what }) => `  ${shown(what)}`),
     '',
     serverTable(status),
     '',
@@ -88,5 +89,5 @@ function serverRow({ number, address, state, isObserver, standing }: RemoteServe
     znodes,
     more?.watches ?? '-',
     product === 'keeper' ? `Keeper ${version}` : version,
-  ].map(String);
+  ].map(shown);
 }

@@ -17,6 +17,7 @@ import type { InstanceClient } from '../shared/instance-client.ts';
 import { type TargetOptions, withTarget, withTargetOptions } from '../shared/instance-connection.ts';
 import { type CliFailure, formatOf, printResult } from '../shared/outcome.ts';
 import { fitTable } from '../shared/table.ts';
+import { muster, shown } from '../shared/wording.ts';
 import { loginLines } from './login-lines.ts';
 import { unresponsiveSentence } from './status-remote.ts';
 import { tlsLines } from './tls-line.ts';
@@ -26,7 +27,7 @@ export function addStatusCommand(program: Command): void {
     .description('show the members, their roles and the health of the ensemble')
     .addHelpText(
       'after',
-      '\nExamples:\n  $ muster status --json | jq .ensemble.leader\n  $ muster status --connection zk1:2181,zk2:2181,zk3:2181',
+      `\nExamples:\n  $ ${muster()} status --json | jq .ensemble.leader\n  $ ${muster()} status --connection zk1:2181,zk2:2181,zk3:2181`,
     )
     .action(async (options: TargetOptions) => {
       await withTarget(options, async ({ instance, send, connection }) => {
@@ -85,11 +86,11 @@ function statusText(
 ): string {
   return [
     healthSentence(ensemble.health, clients),
-    ...ensemble.health.reasons.map((reason) => `  ${findingText(reason, ensemble.engine)}`),
+    ...ensemble.health.reasons.map((reason) => `  ${shown(findingText(reason, ensemble.engine))}`),
     ...(ensemble.unassisted === true && ensemble.health.level === 'degraded'
       ? ['  The findings are withheld in an unassisted drill.']
       : []),
-    ...ensemble.autopilot.needsPerson.map(({ what }) => `Autopilot needs an operator: ${what}`),
+    ...ensemble.autopilot.needsPerson.map(({ what }) => `Autopilot needs an operator: ${shown(what)}`),
     '',
     memberTable(ensemble, nowMs),
     '',

@@ -3,6 +3,7 @@
 import type { ClientSpan, Lanes, MemberSpan, TimeRange, WriteSpan } from '#api/history/timeline.ts';
 import { durationText } from '#base/duration-text.ts';
 import { clockTime } from '#base/timestamp.ts';
+import { shown } from '../shared/wording.ts';
 
 type Glyph = readonly [character: string, meaning: string];
 type Row = readonly [name: string, spans: readonly (TimeRange & { readonly glyph: Glyph })[]];
@@ -59,7 +60,7 @@ export function laneLines({ fromMs, toMs, writes, members, clients, marks }: Lan
     row('', instants, ({ kind }) => glyphs[kind]),
     row('Writes', writes, writeGlyph),
     ...members.map(({ member, spans }) => row(`Member ${member}`, spans, memberGlyph)),
-    ...clients.map(({ name, spans }) => row(String(name), spans, clientGlyph)),
+    ...clients.map(({ name, spans }) => row(shown(name), spans, clientGlyph)),
   ];
   const columnMs = (toMs - fromMs) / columns;
   const drawn = rows.map(([, spans]) =>
@@ -72,7 +73,7 @@ export function laneLines({ fromMs, toMs, writes, members, clients, marks }: Lan
   const width = Math.max(...rows.map(([name]) => name.length));
   const used = order.filter((glyph) => drawn.some((line) => line.includes(glyph)));
   return [
-    `${clockTime(fromMs)} to ${clockTime(toMs)}, ${durationText(columnMs)} per character`,
+    `${clockTime(fromMs)} to ${clockTime(toMs)}, ${shown(durationText(columnMs))} per character`,
     ...rows.map(([name], index) =>
       `${name.padEnd(width)}  ${drawn[index]?.map((glyph) => glyph?.[0] ?? ' ').join('')}`.trimEnd(),
     ),

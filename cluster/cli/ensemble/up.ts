@@ -18,9 +18,9 @@ import {
   formatOf,
   printLine,
   reportFailure,
-  withInstalledCommand,
 } from '../shared/outcome.ts';
 import { stopSignals } from '../shared/stop-signals.ts';
+import { muster } from '../shared/wording.ts';
 import { openInBrowser } from './browser.ts';
 import { containFailures } from './contain-failures.ts';
 import { type EngineOptions, withEngineOptions } from './engine-options.ts';
@@ -70,7 +70,7 @@ export function withUpOptions(command: Command): Command {
       'persist across restarts until you change them.',
       '',
       'Example:',
-      '  $ muster up --members 5 --no-open',
+      `  $ ${muster()} up --members 5 --no-open`,
     ].join('\n'),
   );
 }
@@ -192,7 +192,7 @@ export async function announce(instance: RunningInstance, options: UpOptions): P
     printLine(readyLine(view, location));
     return;
   }
-  printLine(withInstalledCommand(readyBlock(view, location)));
+  printLine(readyBlock(view, location));
   if (!options.open) return;
   const opened = await openInBrowser(address);
   if (!opened) printLine(`Cannot launch a browser. Open this address manually: ${address}`);

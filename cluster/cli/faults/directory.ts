@@ -5,8 +5,9 @@ import { ok } from '#base/result.ts';
 import { parseMember } from '../member/members.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
 import { formatOf, printResult } from '../shared/outcome.ts';
+import { muster, shown } from '../shared/wording.ts';
 
-const help = `
+const help = () => `
 Operations:
   archive           move the data directory to the archive
   delete            delete the data directory
@@ -18,7 +19,7 @@ Operations:
 These operations can lose data. The member must be stopped.
 
 Example:
-  $ muster directory archive 3`;
+  $ ${muster()} directory archive 3`;
 
 export function addDirectoryCommand(program: Command): void {
   withInstanceOptions(program.command('directory'))
@@ -28,7 +29,7 @@ export function addDirectoryCommand(program: Command): void {
     )
     .argument('<member>', 'member id', parseMember)
     .option('--from <member>', 'source member for copyFrom', parseMember)
-    .addHelpText('after', help)
+    .addHelpText('after', help())
     .action(
       (
         action: DirectoryAction['operation'],
@@ -42,7 +43,7 @@ export function addDirectoryCommand(program: Command): void {
             from: options.from ?? null,
           });
           if (!result.ok) return result;
-          printResult(formatOf(options), { human: String(result.value.what), json: result.value });
+          printResult(formatOf(options), { human: shown(result.value.what), json: result.value });
           return ok(null);
         }),
     );

@@ -7,6 +7,7 @@ import { bilingual } from '#i18n/chinese.ts';
 import { type InstanceOptions, withInstance } from '../shared/instance-client.ts';
 import { formatOf, printResult } from '../shared/outcome.ts';
 import { table } from '../shared/table.ts';
+import { shown } from '../shared/wording.ts';
 import { describeSettings } from './fault-arguments.ts';
 
 export async function listKinds(options: InstanceOptions & { readonly engine?: EngineName }): Promise<void> {
@@ -35,16 +36,16 @@ function printKinds(engine: EngineName, options: InstanceOptions): void {
       lifetime,
       component,
       systems,
-      what: String(texts.what),
+      what: texts.what,
       undo: bilingual(texts.undo),
       anchor,
       settings: describeSettings(availableFields(engine, kind)),
-      unavailable: kindUnavailableReason(engine, kind)?.toString() ?? null,
+      unavailable: kindUnavailableReason(engine, kind),
     };
   });
   // Settings get their own row so that the table fits the terminal.
   const rows = kinds.flatMap(({ code, kind, what, settings, unavailable }) => {
-    const detail = unavailable === null ? settings : `Unavailable on ${engine}. ${unavailable}`;
+    const detail = unavailable === null ? settings : `Unavailable on ${engine}. ${shown(unavailable)}`;
     return [[code, kind, what], ...(detail === null ? [] : [['', '', `  ${detail}`]])];
   });
   const human = table([['', 'kind', 'effect and settings (default first)'], ...rows]);

@@ -21,6 +21,8 @@ import {
 import { parseDuration } from '../shared/option-values.ts';
 import { exitCodes, formatOf, printResult } from '../shared/outcome.ts';
 import { table } from '../shared/table.ts';
+import { UsageError } from '../shared/usage-error.ts';
+import { cliMessage, muster, ownWords, shown } from '../shared/wording.ts';
 import { parseFault } from './fault-arguments.ts';
 import { listKinds } from './fault-kinds.ts';
 
@@ -30,8 +32,11 @@ export function addFaultCommands(program: Command): void {
   addInject(command);
   withInstanceOptions(command.command('heal'))
     .description('undo one fault; without an id, undo all and verify the ensemble')
-    .argument('[id]', 'fault id from `muster fault list`')
-    .addHelpText('after', '\nExit code 1 if an undo or a check fails.\n\nExample:\n  $ muster fault heal f2')
+    .argument('[id]', `fault id from \`${muster()} fault list\``)
+    .addHelpText(
+      'after',
+      `\nExit code 1 if an undo or a check fails.\n\nExample:\n  $ ${muster()} fault heal f2`,
+    )
     .action((id: string | undefined, options: InstanceOptions) => heal(id ?? null, options));
   addRepair(command.command('repair'));
 }
@@ -48,7 +53,7 @@ function addList(command: Command): void {
         .choices(engineNames)
         .implies({ kinds: true }),
     )
-    .addHelpText('after', '\nExample:\n  $ muster fault list --kinds')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} fault list --kinds`)
     .action(async (options: InstanceOptions & { readonly kinds?: true; readonly engine?: EngineName }) => {
       if (options.kinds) return listKinds(options);
       await withInstance(options, async ({ send }) => {
@@ -85,20 +90,20 @@ interface InjectOptions extends InstanceOptions {
   readonly seed?: string;
 }
 
-const injectHelp = `
+const injectHelp = () => `
 The kind client has four modes. disconnect drops the client's connection, cut blocks its session on every member until
 the fault is undone, expire ends its session, and loseReply applies its next write and discards the reply.
 A subtree selects every session that owns or watches a znode in it.
 
 Examples:
-  $ muster fault inject delayLinks leader delayMs=200 --for 30s
-  $ muster fault inject client /locks/orders mode=cut
-  $ muster fault inject client 0x100000004 mode=loseReply path=/locks`;
+  $ ${muster()} fault inject delayLinks leader delayMs=200 --for 30s
+  $ ${muster()} fault inject client /locks/orders mode=cut
+  $ ${muster()} fault inject client 0x100000004 mode=loseReply path=/locks`;
 
 function addInject(command: Command): void {
   withPracticeOptions(command.command('inject'))
     .description('inject a fault')
-    .argument('<kind>', 'fault kind from `muster fault list --kinds`')
+    .argument('<kind>', `fault kind from \`${muster()} fault list --kinds\``)
     .argument(
       '<target>',
       'members such as 1,3, or leader, follower, followers, minority, majority, all, random:2; for the kind client, a session id, an ephemeral znode, a lock or a subtree',
@@ -108,7 +113,7 @@ function addInject(command: Command): void {
     .option('--for <duration>', 'undo the fault after this time, such as 30s', parseDuration)
     .option('--probability <chance>', 'probability per target, 0 to 1 (default: 1)', parseProbability)
     .option('--seed <seed>', 'seed for random choices (default: random)')
-    .addHelpText('after', injectHelp)
+    .addHelpText('after', injectHelp())
     .action(async (kind: string, target: string, settings: readonly string[], options: InjectOptions) => {
       const fault = parseFault(kind, settings);
       const { for: durationMs = null, probability = 1, seed = null } = options;
@@ -141,9 +146,13 @@ function parseProbability(text: string): number {
 function injectedText({ id, request, members, client, state, done, undo }: FaultRecord): string {
   const memberText = members.length === 0 ? 'no members' : `member ${members.join(', ')}`;
   const targets = client === undefined ? memberText : `session ${hexId(client.session)}`;
-  const lines = done.map(({ member, what }) => `  ${member === null ? '' : `member ${member}: `}${what}`);
+  const lines = done.map(
+    ({ member, what }) => `  ${member === null ? '' : `member ${member}: `}${shown(what)}`,
+  );
   const end =
-    state === 'healed' ? 'The fault has already ended.' : `\`muster fault heal ${id}\` ${undo.join(', ')}.`;
+    state === 'healed'
+      ? 'The fault has already ended.'
+      : `\`${muster()} fault heal ${id}\` ${undo.map(ownWords).join(', ')}.`;
   const { fault } = request;
   const mode = fault.kind === 'client' ? ` mode=${fault.mode}` : '';
   return [`${id}: injected ${fault.kind}${mode} into ${targets}.`, ...lines, end].join('\n');
@@ -163,8 +172,8 @@ function heal(id: string | null, options: InstanceOptions): Promise<void> {
 /** Lists members that could not be checked because they are down for a reason other than a fault. */
 function skippedCheckLines(probes: HealReport['probes']): readonly string[] {
   return probes.flatMap(({ what, ok: isOk, found }) =>
-    isOk && ['stopped', 'crashed'].includes(String(found))
-      ? [`Not checked: ${what} is ${found}, but not because of an injected fault.`]
+    isOk && ['stopped', 'crashed'].includes(shown(found))
+      ? [`Not checked: ${shown(what)} is ${shown(found)}, but not because of an injected fault.`]
       : [],
   );
 }
@@ -176,11 +185,11 @@ function healedText({ healed, stuck, probes }: HealReport): string {
       ? []
       : failed.length === 0
         ? [`All ${probes.length} checks of the members and their links passed.`, ...skippedCheckLines(probes)]
-        : ['Failed checks:', ...failed.map(({ what, found }) => `  ${what}: ${found}`)];
+        : ['Failed checks:', ...failed.map(({ what, found }) => `  ${shown(what)}: ${shown(found)}`)];
   return [
     ...(healed.length > 0 ? [`Undone: ${healed.join(', ')}.`] : []),
     ...(healed.length === 0 && stuck.length === 0 ? ['No faults to undo.'] : []),
-    ...stuck.map(({ id, reason }) => `${id} cannot be undone yet: ${reason}`),
+    ...stuck.map(({ id, reason }) => `${id} cannot be undone yet: ${shown(reason)}`),
     ...checkLines,
   ].join('\n');
 }
@@ -193,8 +202,8 @@ export const componentNamed = (text: string): ComponentRepair['component'] | und
 function parseComponent(text: string): ComponentRepair['component'] {
   const component = componentNamed(text);
   if (component !== undefined) return component;
-  throw new InvalidArgumentError(
-    `Allowed choices are ${components}. To repair your own cluster, use \`muster recover\`.`,
+  throw new UsageError(
+    cliMessage`Command-argument value '${text}' is invalid for argument 'component'. Allowed choices are ${components}. To repair your own cluster, use \`muster recover\`.`,
   );
 }
 
@@ -209,7 +218,7 @@ function addRepair(command: Command): void {
     )
     .addHelpText(
       'after',
-      '\nExamples:\n  $ muster fault repair links 2\n  $ muster fault repair load --client 0x100000a2b3c0004',
+      `\nExamples:\n  $ ${muster()} fault repair links 2\n  $ ${muster()} fault repair load --client 0x100000a2b3c0004`,
     )
     .action(
       async (
@@ -226,7 +235,9 @@ function addRepair(command: Command): void {
           if (!repaired.ok) return repaired;
           const { mended } = repaired.value;
           const human =
-            mended.length === 0 ? nothingRepairedText(component) : `Repaired: ${mended.join(', ')}.`;
+            mended.length === 0
+              ? nothingRepairedText(component)
+              : `Repaired: ${mended.map(shown).join(', ')}.`;
           printResult(formatOf(options), { human, json: { mended } });
           return ok(null);
         });
@@ -235,18 +246,18 @@ function addRepair(command: Command): void {
 }
 
 /** Advice for problems that no injected fault caused. */
-const manualAdvice: Readonly<Record<ComponentRepair['component'], string>> = {
+const manualAdvice = (): Readonly<Record<ComponentRepair['component'], string>> => ({
   links: 'check for a firewall between the members or an overloaded host',
   clientLinks: 'check the network between the clients and the members',
   disk:
     'free space or check for I/O errors; ' +
-    'for missing or corrupt files, run `muster fault heal` (injected faults) or `muster member replace N`',
+    `for missing or corrupt files, run \`${muster()} fault heal\` (injected faults) or \`${muster()} member replace N\``,
   clock: 'correct the system clock',
   configuration: 'restart the member to reload its configuration',
-  load: 'stop the busiest clients, which `muster doctor` lists',
+  load: `stop the busiest clients, which \`${muster()} doctor\` lists`,
   removedMembers: 'stop the process that is using an archived data directory',
-};
+});
 
 function nothingRepairedText(component: ComponentRepair['component']): string {
-  return `Nothing to repair automatically. If the problem persists, ${manualAdvice[component]}.`;
+  return `Nothing to repair automatically. If the problem persists, ${manualAdvice()[component]}.`;
 }

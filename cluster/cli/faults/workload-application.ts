@@ -22,6 +22,7 @@ import {
   toCliFailure,
 } from '../shared/outcome.ts';
 import { stopSignals } from '../shared/stop-signals.ts';
+import { muster } from '../shared/wording.ts';
 
 const progressPeriodMs = 3_000;
 const actionResults = { start: 'Starting', stop: 'Stopped', kill: 'Killed' };
@@ -32,7 +33,7 @@ export function addApplicationCommands(workload: Command): void {
     .description('download the jars for Kafka or HDFS with Maven')
     .addArgument(new Argument('<profile>', 'the application').choices(applicationName.options))
     .option('--json', 'print one JSON object instead of text')
-    .addHelpText('after', '\nExample:\n  $ muster workload download kafka')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} workload download kafka`)
     .action(async (name: ApplicationName, options: FormatOptions) => {
       const folder = await downloadJars(name);
       if (!folder.ok) return reportFailure(folder.error, formatOf(options));
@@ -43,7 +44,7 @@ export function addApplicationCommands(workload: Command): void {
     .description('start, stop or kill a Kafka or HDFS process')
     .addArgument(new Argument('<action>', 'what to do').choices(applicationAction.shape.action.options))
     .addArgument(new Argument('<process>', 'the process').choices(applicationProcessName.options))
-    .addHelpText('after', '\nExample:\n  $ muster workload process kill broker-1')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} workload process kill broker-1`)
     .action(
       (action: ApplicationAction['action'], process: ApplicationProcessName, options: InstanceOptions) =>
         withInstance(options, async ({ send }) => {

@@ -17,6 +17,7 @@ import {
 } from '../shared/outcome.ts';
 import { connectionStore } from '../shared/select-connection.ts';
 import { stopSignals } from '../shared/stop-signals.ts';
+import { cliMessage } from '../shared/wording.ts';
 import { eventLine, gameDayText, hasFailed, secondLine, secondsHeading } from './workload-text.ts';
 
 type CommandResult = Promise<Result<null, CliFailure>>;
@@ -69,7 +70,7 @@ export async function withOpenConsole(
     facts: { connection: name },
     what: `No console is open for the connection "${name}".`,
     meaning: 'This command applies to a game day that was started in the console.',
-    todo: 'To end `muster workload start --connection`, press Ctrl-C in its terminal or send it SIGTERM.',
+    todo: cliMessage`To end \`muster workload start --connection\`, press Ctrl-C in its terminal or send it SIGTERM.`,
   });
 }
 
@@ -111,7 +112,7 @@ async function printReport({ send }: InstanceClient, format: Format): CommandRes
   if (!view.ok) return view;
   const report = view.value.gameDay;
   assert(report !== undefined, 'a started game day has no report');
-  printResult(format, { human: gameDayText(report), json: { report }, isUserData: true });
+  printResult(format, { human: gameDayText(report), json: { report } });
   if (report.verdict === null || hasFailed(report.verdict)) process.exitCode = exitCodes.refused;
   return ok(null);
 }

@@ -8,6 +8,7 @@ import {
 import type { GameDayReport, WorkloadSecond, WorkloadVerdict, WorkloadView } from '#api/workload/workload.ts';
 import { durationText } from '#base/duration-text.ts';
 import { countText } from '../shared/count-text.ts';
+import { muster, shown } from '../shared/wording.ts';
 
 const maxListedLosses = 10;
 const maxListedSeconds = 10;
@@ -83,13 +84,13 @@ function applicationLines(view: ApplicationView): readonly string[] {
 
 export function statusText(view: WorkloadView): string {
   const { state, problem, request, totals, seconds, servers, historyFile } = view;
-  if (request === null) return 'No workload has run on this instance. Start one: muster workload start';
+  if (request === null) return `No workload has run on this instance. Start one: ${muster()} workload start`;
   const { acknowledged, unknown, refused, failed, reads } = totals;
   const { profile, clients, operationsPerSecond } = request;
   const title = state === 'off' ? 'Stopped' : `${state[0]?.toUpperCase()}${state.slice(1)}`;
   return [
     `${title}: profile ${profile}, ${clients} clients, ${operationsPerSecond} operations per second.`,
-    ...(problem === null ? [] : [`  ${problem}`]),
+    ...(problem === null ? [] : [`  ${shown(problem)}`]),
     `${acknowledged} writes acknowledged, ${unknown} of unknown outcome, ${failed} failed, ` +
       `${refused - failed} expected conflicts; ${reads} reads.`,
     '',
@@ -117,7 +118,7 @@ export function hasFailed(verdict: WorkloadVerdict): boolean {
 }
 
 export function eventLine({ atMs, text }: Pick<GameDayReport['events'][number], 'atMs' | 'text'>): string {
-  return `${clockTime(atMs)}  ${text}`;
+  return `${clockTime(atMs)}  ${shown(text)}`;
 }
 
 export function gameDayText(report: GameDayReport): string {
@@ -125,17 +126,17 @@ export function gameDayText(report: GameDayReport): string {
   const outages = report.outages.map(({ fromMs, toMs, isOngoing }) => ({
     atMs: fromMs,
     text: isOngoing
-      ? `Ongoing outage, ${durationText(toMs - fromMs)} so far`
-      : `Outage of ${durationText(toMs - fromMs)}`,
+      ? `Ongoing outage, ${shown(durationText(toMs - fromMs))} so far`
+      : `Outage of ${shown(durationText(toMs - fromMs))}`,
   }));
   const events = [...outages, ...report.events].sort((a, b) => a.atMs - b.atMs);
   return [
-    `Game day under ${root}, ${durationText(durationMs)}.`,
-    `Downtime: ${durationText(downtimeMs)} in ${countText(outageCount, 'outage')} of at least ${durationText(outageMinMs)}.`,
-    `Longest gap between acknowledged writes: ${durationText(report.longestGapMs)}.`,
+    `Game day under ${root}, ${shown(durationText(durationMs))}.`,
+    `Downtime: ${shown(durationText(downtimeMs))} in ${countText(outageCount, 'outage')} of at least ${shown(durationText(outageMinMs))}.`,
+    `Longest gap between acknowledged writes: ${shown(durationText(report.longestGapMs))}.`,
     `Elections: ${elections ?? 'unknown; add srvr to 4lw.commands.whitelist'}. Expired sessions: ${report.expiredSessions}.`,
     ...(verdict === null ? [] : [verdictText(verdict)]),
-    ...[report.problem, report.leftover].flatMap((text) => (text === null ? [] : String(text))),
+    ...[report.problem, report.leftover].flatMap((text) => (text === null ? [] : shown(text))),
     ...(events.length === 0 ? [] : ['', ...events.map(eventLine)]),
     ...(reportFile === null ? [] : ['', `Report: ${reportFile}`]),
   ].join('\n');
@@ -152,11 +153,13 @@ export function verdictText(verdict: WorkloadVerdict): string {
     `${unknown} had an unknown outcome; ${resurrected} of those were applied.`,
     ...(phantom > 0 ? [`${phantom} PHANTOM values match no accepted write.`] : []),
     ...(duplicate > 0 ? [`${duplicate} writes were applied TWICE.`] : []),
-    `Linearizable: ${linearizable}. ${linearizability.summary}`,
-    ...broken.map((sentence) => `Violation: ${sentence}`),
-    ...unread.map((member) => `Could not read: ${member}`),
+    `Linearizable: ${linearizable}. ${shown(linearizability.summary)}`,
+    ...broken.map((sentence) => `Violation: ${shown(sentence)}`),
+    ...unread.map((member) => `Could not read: ${shown(member)}`),
     ...(application ? [application.summary, ...application.lost.map((id) => `  ${id}`)] : []),
-  ].join('\n');
+  ]
+    .map(shown)
+    .join('\n');
 }
 
 function durabilityText({ acknowledged, lostCount, lostByCut, unjudged }: WorkloadVerdict): string {

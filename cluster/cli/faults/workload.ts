@@ -29,6 +29,7 @@ import {
   usageFailure,
 } from '../shared/outcome.ts';
 import { stopSignals } from '../shared/stop-signals.ts';
+import { muster } from '../shared/wording.ts';
 import { addApplicationCommands, downloadJars } from './workload-application.ts';
 import { runGameDay, stopGameDay, withOpenConsole } from './workload-game-day.ts';
 import {
@@ -66,7 +67,7 @@ export function addWorkloadCommands(program: Command): void {
     .description('stop the clients and check for lost, duplicated or reordered writes')
     .addHelpText(
       'after',
-      `\nExit code 1 if a guarantee was violated or writes could not be verified.\n\nExample:\n  $ muster workload stop`,
+      `\nExit code 1 if a guarantee was violated or writes could not be verified.\n\nExample:\n  $ ${muster()} workload stop`,
     )
     .action((options: TargetOptions) =>
       withConsole(options, (client) =>
@@ -75,11 +76,11 @@ export function addWorkloadCommands(program: Command): void {
     );
   withConsoleOptions(workload.command('status'))
     .description('show client results per second')
-    .addHelpText('after', '\nExample:\n  $ muster workload status')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} workload status`)
     .action((options: TargetOptions) => withConsole(options, (client) => status(client, options)));
   withInstanceOptions(workload.command('refresh'))
     .description('send the current membership to the clients')
-    .addHelpText('after', '\nExample:\n  $ muster workload refresh')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} workload refresh`)
     .action((options: InstanceOptions) => withInstance(options, (client) => refresh(client, options)));
   addApplicationCommands(workload);
 }
@@ -119,8 +120,8 @@ function addStart(workload: Command): void {
         'reports downtime, elections, lost writes and linearizability. The exit code is that of `workload stop`.',
         '',
         'Examples:',
-        '  $ muster workload start --profile mixed --rate 100 --follow',
-        '  $ muster workload start --connection staging --path /game-day --duration 30min',
+        `  $ ${muster()} workload start --profile mixed --rate 100 --follow`,
+        `  $ ${muster()} workload start --connection staging --path /game-day --duration 30min`,
       ].join('\n'),
     )
     .action(start);
@@ -194,7 +195,7 @@ async function startLocal(client: InstanceClient, options: StartOptions): Comman
   const application = isApplication(profile) ? `${applicationTitles[profile]} and ` : '';
   const human =
     `Started ${application}${clients} clients at ${rate} operations per second. ` +
-    'Run `muster workload stop` to check the results.';
+    `Run \`${muster()} workload stop\` to check the results.`;
   printResult(formatOf(options), { human, json: { request } });
   return options.follow === true ? follow(client, options) : ok(null);
 }

@@ -24,6 +24,7 @@ import type { ModelName } from '#features/shared/checkers/models/model.ts';
 import { modelsByName } from '#features/shared/checkers/models/registry.ts';
 import { transactionOrder } from '#features/shared/checkers/transaction-order.ts';
 import { errorText } from '#i18n/error.ts';
+import type { DisplayText } from '#i18n/message.ts';
 import { integerParser, parseDuration } from '../shared/option-values.ts';
 import {
   type CliFailure,
@@ -33,6 +34,7 @@ import {
   printLine,
   reportFailure,
 } from '../shared/outcome.ts';
+import { cliMessage, muster, shown } from '../shared/wording.ts';
 
 /** Reading stopped at a limit of size, time or memory; the verdict is UNKNOWN. */
 class LimitReached extends Error {}
@@ -47,7 +49,7 @@ interface CheckOptions extends FormatOptions {
   readonly html?: string;
 }
 
-const help = `
+const help = () => `
 The file has one JSON event per line, in chronological order:
   {"process":0,"type":"invoke","f":"write","value":1,"key":"x"}
   {"process":0,"type":"ok","f":"write","value":1,"key":"x"}
@@ -68,8 +70,8 @@ Exit codes:
   3  invalid file or command line
 
 Examples:
-  $ muster check history.jsonl --model register
-  $ muster check history.edn --model register --json --html failure.html`;
+  $ ${muster()} check history.jsonl --model register
+  $ ${muster()} check history.edn --model register --json --html failure.html`;
 
 export function addCheckCommand(program: Command): void {
   program
@@ -97,7 +99,7 @@ export function addCheckCommand(program: Command): void {
     .option('--initial <json>', 'initial value of every object', parseValue, null)
     .option('--html <file>', 'on ILLEGAL, write a diagram of the violation')
     .option('--json', 'print JSON')
-    .addHelpText('after', help)
+    .addHelpText('after', help())
     .action((file: string, options: CheckOptions) => check(file, options));
 }
 
@@ -183,7 +185,7 @@ function readText(file: string, bytesMax: number): Result<string, CliFailure> {
     return ok(readTextFile(file === '-' ? 0 : file, bytesMax));
   } catch (failure) {
     if (failure instanceof InputTooLarge) throw new LimitReached(`${failure.message}. Raise --max-size`);
-    const unread = fileFailure(`${file} cannot be read: ${errorText(failure)}.`);
+    const unread = fileFailure(cliMessage`${file} cannot be read: ${errorText(failure)}.`);
     return fail(
       failure instanceof MalformedInput
         ? { ...unread, todo: 'Correct the file, or use another copy.' }
@@ -197,7 +199,7 @@ function writeDiagram(file: string, html: string): Result<null, CliFailure> {
     writeFileSync(file, html);
     return ok(null);
   } catch (failure) {
-    return fail(fileFailure(`${file} cannot be written: ${errorText(failure)}.`));
+    return fail(fileFailure(cliMessage`${file} cannot be written: ${errorText(failure)}.`));
   }
 }
 
@@ -207,12 +209,12 @@ function malformed(what: string): CliFailure {
     code: 'malformedHistory',
     what,
     meaning: 'The history is malformed and was not checked.',
-    todo: 'Correct the line, or see `muster check --help` for the format.',
+    todo: cliMessage`Correct the line, or see \`muster check --help\` for the format.`,
     facts: {},
   };
 }
 
-function fileFailure(what: string): CliFailure {
+function fileFailure(what: DisplayText): CliFailure {
   return {
     exit: checkExitCodes.badInput,
     code: 'file',
@@ -232,11 +234,11 @@ function asJson(result: LinearizabilityResult, html: string | null): Readonly<Re
 
 function asText(result: LinearizabilityResult, html: string | null): string {
   const { verdict, summary, failure, unknownOutcomes, failed, tookMs } = result;
-  const lines = [`${verdictLabels[verdict]}: ${summary}`];
+  const lines = [`${verdictLabels[verdict]}: ${shown(summary)}`];
   // A history that was not read has no counts.
   if (result.operations + failed > 0)
     lines.push(
-      `  ${unknownOutcomes} with unknown outcome; ${failed} failed and excluded; ${durationText(tookMs)}.`,
+      `  ${unknownOutcomes} with unknown outcome; ${failed} failed and excluded; ${shown(durationText(tookMs))}.`,
     );
   if (failure !== null) {
     lines.push('', `Operations near the violation (${failure.window.length}):`);

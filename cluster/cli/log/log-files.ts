@@ -19,8 +19,9 @@ import { isInFolder } from '#features/shared/tree-files/in-folder.ts';
 import { countText } from '../shared/count-text.ts';
 import type { FileOptions } from '../shared/file-options.ts';
 import { withHistory } from '../shared/open-files.ts';
-import { formatOf, printLine, printResult, withInstalledCommand } from '../shared/outcome.ts';
+import { formatOf, printLine, printResult } from '../shared/outcome.ts';
 import { table } from '../shared/table.ts';
+import { muster } from '../shared/wording.ts';
 
 export function printLogFiles(query: LogQuery, options: FileOptions): Promise<void> {
   return withHistory(options, async ({ comparison }) => {
@@ -36,7 +37,7 @@ export function printLogFiles(query: LogQuery, options: FileOptions): Promise<vo
         : `Matches: ${answer.matches} of the ${countIndexes(ranges)} logged transactions from ${hex(first)} to ${hex(last)}.`,
       ...gaps.map(({ from, to }) => `The logs lack ${hex(from)} to ${hex(to)}.`),
     ].join('\n');
-    printResult(formatOf(options), { human, isUserData: true, json: { first, last, gaps, ...answer } });
+    printResult(formatOf(options), { human, json: { first, last, gaps, ...answer } });
     if (!options.json && query.filter !== null) printDeletions(answer, options);
     return ok(null);
   });
@@ -95,5 +96,5 @@ function printDeletions({ deletions }: LogAnswer, { dir = [], logs = [], survivo
     if (index === 0 || znodes > 1)
       printLine(`
 ${index === 0 ? 'Largest' : 'Another'} deletion: session ${hexId(session)} deleted ${countText(znodes, 'znode')} in ${path} at ${timestampText(timeMs)}. To export the state before it:
-${withInstalledCommand('  muster export')} ${[path, file, ...words, '--before', hexId(zxid)].map((word) => quoteArgument(word)).join(' ')}`);
+  ${muster()} export ${[path, file, ...words, '--before', hexId(zxid)].map((word) => quoteArgument(word)).join(' ')}`);
 }

@@ -29,6 +29,7 @@ import {
 import { parsePositiveInteger, parseSince } from '../shared/option-values.ts';
 import { type CliFailure, formatOf, printResult } from '../shared/outcome.ts';
 import { table } from '../shared/table.ts';
+import { muster } from '../shared/wording.ts';
 
 interface LogOptions extends InstanceOptions, FileOptions {
   readonly since?: number;
@@ -45,12 +46,12 @@ interface LogOptions extends InstanceOptions, FileOptions {
 
 const fileEntriesMax = 5_000;
 
-const help = `
+const help = () => `
 Examples:
-  $ muster log 1 --from 1 --count 5
-  $ muster log 1 --path /config --recursive
-  $ muster log --dir /var/lib/zookeeper --path /config --recursive --operation delete
-  $ muster log --dir zk1.tar.gz --summary --since 2026-03-01T14:00Z --before 2026-03-01T15:00Z`;
+  $ ${muster()} log 1 --from 1 --count 5
+  $ ${muster()} log 1 --path /config --recursive
+  $ ${muster()} log --dir /var/lib/zookeeper --path /config --recursive --operation delete
+  $ ${muster()} log --dir zk1.tar.gz --summary --since 2026-03-01T14:00Z --before 2026-03-01T15:00Z`;
 
 export function addLogCommand(program: Command): void {
   withFileOptions(withInstanceOptions(program.command('log')))
@@ -73,7 +74,7 @@ export function addLogCommand(program: Command): void {
     )
     .option('--since <duration|time>', 'with --dir: start this long ago or at this time', parseSince)
     .option('--summary', 'with --dir: show which paths, sessions and minutes fill the log')
-    .addHelpText('after', help)
+    .addHelpText('after', help())
     .action(async (member: number | undefined, options: LogOptions, command: Command) => {
       requireOption(command, 'dir', ['since', 'summary']);
       if ((member === undefined) === (options.dir === undefined))
@@ -100,7 +101,6 @@ export function addLogCommand(program: Command): void {
             page.value.files === undefined
               ? pageText(page.value, engineTerms[view.value.engine])
               : transactionsText(page.value, page.value.files),
-          isUserData: true,
           json: { ...page.value },
         });
         return ok(null);
@@ -230,6 +230,6 @@ function partRows({ parts, result }: LogEntryView): readonly (readonly string[])
         path,
       ),
     ),
-    ...(more > 0 ? [row('…', `and ${more} more; see \`muster wal export\``)] : []),
+    ...(more > 0 ? [row('…', `and ${more} more; see \`${muster()} wal export\``)] : []),
   ];
 }

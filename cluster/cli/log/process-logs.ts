@@ -20,6 +20,7 @@ import {
 } from '../shared/instance-client.ts';
 import { integerParser, parseSince } from '../shared/option-values.ts';
 import { type CliFailure, printLine } from '../shared/outcome.ts';
+import { muster } from '../shared/wording.ts';
 
 const followPeriodMs = 300;
 const countMax = 100_000;
@@ -46,7 +47,7 @@ export function addProcessLogsCommand(program: Command): void {
     .option('--since <duration|time>', 'only entries newer than this, such as 5min', parseSince)
     .addHelpText(
       'after',
-      '\nExamples:\n  $ muster logs 2 --follow\n  $ muster logs --level warn --since 5min',
+      `\nExamples:\n  $ ${muster()} logs 2 --follow\n  $ ${muster()} logs --level warn --since 5min`,
     )
     .action((members: number[], options: LogsOptions) =>
       withInstance(options, (client) => printLogs(client, members, options)),

@@ -22,6 +22,7 @@ import {
   reportFailure,
 } from '../shared/outcome.ts';
 import { table } from '../shared/table.ts';
+import { cliMessage, shown } from '../shared/wording.ts';
 import { type ExportOptions, type Target, title, type WalCommands, type WalOptions } from './wal-targets.ts';
 
 const batchSize = 1_000;
@@ -87,7 +88,7 @@ function inspectText(
     ...(fenced === null ? [] : [['  fenced', fenced]]),
     ...findings.map(({ file, offset, what, cure }) => [
       '  damage',
-      `${what} (${fileLocation(file, offset)}); ${outcomes[cure]}`,
+      `${shown(what)} (${fileLocation(file, offset)}); ${outcomes[cure]}`,
     ]),
   ];
   return [title(target), table(rows)];
@@ -115,7 +116,8 @@ function verifyText(target: Target, { isWhole, findings, refusal }: Verification
   return [
     `${title(target)}: ${isWhole ? 'intact' : 'damaged'}`,
     ...findings.map(
-      ({ file, offset, what, outcome }) => `  ${fileLocation(file, offset)}: ${what}; ${outcomes[outcome]}`,
+      ({ file, offset, what, outcome }) =>
+        `  ${fileLocation(file, offset)}: ${shown(what)}; ${outcomes[outcome]}`,
     ),
     ...(refusal === null ? [] : failureLines(refusal).slice(1)),
   ];
@@ -135,7 +137,7 @@ function exportEntries(target: Target, options: ExportOptions): void {
 function* entriesOf(inspection: Inspection, { from, count }: ExportOptions): Generator<unknown> {
   const starts = termStarts(inspection);
   const results = replayResults(inspection);
-  if (!results.ok) printError(`The results of the entries are unknown: ${results.error}`);
+  if (!results.ok) printError(`The results of the entries are unknown: ${shown(results.error)}`);
   let next = logIndex(Math.max(from, inspection.base.index + 1));
   const end = count === undefined ? inspection.last.index : Math.min(inspection.last.index, next + count - 1);
   while (next <= end) {
@@ -162,7 +164,7 @@ function failureOf({ code, what, meaning, todo, file, offset }: WalError): CliFa
   return {
     exit: exitCodes.refused,
     code,
-    what: `${what} (${fileLocation(file, offset)}).`,
+    what: cliMessage`${what} (${fileLocation(file, offset)}).`,
     meaning,
     todo,
     facts: { file, offset },

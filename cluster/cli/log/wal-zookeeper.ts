@@ -16,6 +16,7 @@ import {
   showStatus,
 } from '../shared/outcome.ts';
 import { conditionOf, fileTable, problemLines, startLines } from '../shared/server-files-text.ts';
+import { muster, shown } from '../shared/wording.ts';
 import { type Target, title, type WalCommands, type WalOptions } from './wal-targets.ts';
 
 export const zooKeeperWal: WalCommands = {
@@ -87,12 +88,12 @@ async function scan(
         ]),
     ...(command === 'inspect' && holds.kind === 'server' ? [fileTable(holds)] : []),
     ...[...unread, ...problemLines(holds), ...(unread.length > 0 ? [] : startLines(holds))].map(
-      (line) => `  ${line}`,
+      (line) => `  ${shown(line)}`,
     ),
   ]);
   if (options.dir !== undefined && targets.length > 1)
     sections.push([
-      'Each directory was checked by itself. `muster recover --from` compares their transactions.',
+      `Each directory was checked by itself. \`${muster()} recover --from\` compares their transactions.`,
     ]);
   printResult(formatOf(options), {
     human: sections.map((lines) => lines.join('\n')).join('\n\n'),

@@ -10,6 +10,7 @@ import { parseLogIndex } from '../shared/ids.ts';
 import { withFolderOptions } from '../shared/offline-folder.ts';
 import { collect, parsePositiveInteger } from '../shared/option-values.ts';
 import { formatOf, reportFailure, usageFailure } from '../shared/outcome.ts';
+import { cliMessage, muster } from '../shared/wording.ts';
 import { embeddedWal } from './wal-embedded.ts';
 import {
   type ExportOptions,
@@ -27,7 +28,7 @@ export function addWalCommands(program: Command): void {
   walCommand(command, 'inspect')
     .description('show the log, snapshots, term, ballot or epochs, membership and any corruption')
     .argument('[member]', 'member id (default: all members)', parseMember)
-    .addHelpText('after', '\nExample:\n  $ muster wal inspect 2')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} wal inspect 2`)
     .action((member: number | undefined, options: WalOptions) =>
       withTargets(member, options, (wal, targets, terms) => wal.inspect(targets, options, terms)),
     );
@@ -36,7 +37,7 @@ export function addWalCommands(program: Command): void {
     .argument('[member]', 'member id (default: all members)', parseMember)
     .addHelpText(
       'after',
-      '\nExit code 1 unless every data directory is intact.\n\nExample:\n  $ muster wal verify',
+      `\nExit code 1 unless every data directory is intact.\n\nExample:\n  $ ${muster()} wal verify`,
     )
     .action((member: number | undefined, options: WalOptions) =>
       withTargets(member, { ...options, when: 'nextStart' }, (wal, targets) => wal.verify(targets, options)),
@@ -46,7 +47,7 @@ export function addWalCommands(program: Command): void {
     .argument('[member]', 'member id', parseMember)
     .option('--from <index>', 'first index, or zxid on the ZooKeeper engine', parseLogIndex, 1)
     .option('--count <count>', 'number of entries (default: all)', parsePositiveInteger)
-    .addHelpText('after', '\nExample:\n  $ muster wal export 2 --from 100 --count 10')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} wal export 2 --from 100 --count 10`)
     .action((member: number | undefined, options: ExportOptions) =>
       withTargets(member, options, (wal, [target, ...others]) =>
         target === undefined || others.length > 0
@@ -86,5 +87,5 @@ async function withTargets(
 
 const memberRequired = usageFailure(
   "Only one member's log can be exported at a time.",
-  'Specify a member: `muster wal export 1`, or one --dir.',
+  cliMessage`Specify a member: \`muster wal export 1\`, or one --dir.`,
 );

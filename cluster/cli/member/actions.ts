@@ -8,6 +8,7 @@ import { unreachable } from '#base/assert.ts';
 import { ok } from '#base/result.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
 import { exitCodes, failureLines, formatOf, printResult } from '../shared/outcome.ts';
+import { muster } from '../shared/wording.ts';
 import { parseMember } from './members.ts';
 
 interface ActionOptions extends InstanceOptions {
@@ -18,19 +19,22 @@ export function addActionCommands(program: Command): void {
   actionCommand(program, 'transfer')
     .description('transfer leadership; by default to the most up-to-date member')
     .argument('[member]', 'id of the new leader', parseMember)
-    .addHelpText('after', '\nThe target catches up before the transfer.\n\nExample:\n  $ muster transfer 3')
+    .addHelpText(
+      'after',
+      `\nThe target catches up before the transfer.\n\nExample:\n  $ ${muster()} transfer 3`,
+    )
     .action((to: number | undefined, options: ActionOptions) =>
       run({ kind: 'transfer', to: to ?? null }, options),
     );
   actionCommand(program, 'campaign')
     .description('start an election when there is no leader; required with manual elections')
     .argument('<member>', 'id of the candidate', parseMember)
-    .addHelpText('after', '\nExample:\n  $ muster campaign 2')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} campaign 2`)
     .action((member: number, options: ActionOptions) => run({ kind: 'campaign', member }, options));
   actionCommand(program, 'snapshot')
     .description('take a snapshot on one member or all running members')
     .argument('[member]', 'member id (default: all running members)', parseMember)
-    .addHelpText('after', '\nExample:\n  $ muster snapshot')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} snapshot`)
     .action((member: number | undefined, options: ActionOptions) =>
       run({ kind: 'snapshot', member: member ?? null }, options),
     );

@@ -9,6 +9,7 @@ import {
   withInstanceOptions,
 } from '../shared/instance-client.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from '../shared/outcome.ts';
+import { cliMessage, muster } from '../shared/wording.ts';
 
 type MemberCommand = Extract<CommandName, `member.${string}`>;
 type Target = number | 'leader';
@@ -35,8 +36,8 @@ export function addMemberCommands(program: Command): void {
   for (const { name, command, description, done } of operations) {
     withInstanceOptions(program.command(name))
       .description(description)
-      .argument('<member>', 'member id, as shown by `muster status`, or "leader"', parseTarget)
-      .addHelpText('after', `\nExample:\n  $ muster ${name} 2`)
+      .argument('<member>', `member id, as shown by \`${muster()} status\`, or "leader"`, parseTarget)
+      .addHelpText('after', `\nExample:\n  $ ${muster()} ${name} 2`)
       .action((target: Target, options: InstanceOptions) =>
         controlMember({ command, done }, target, options),
       );
@@ -68,7 +69,7 @@ async function currentLeader(send: InstanceClient['send']): Promise<Result<numbe
     code: 'noLeader',
     what: 'The ensemble has no leader.',
     meaning: 'An election is in progress, or there is no quorum.',
-    todo: 'Run `muster status` and use a member id.',
+    todo: cliMessage`Run \`muster status\` and use a member id.`,
     facts: {},
   });
 }
@@ -81,7 +82,7 @@ export function addPartitionCommand(program: Command): void {
   withInstanceOptions(program.command('partition'))
     .description('cut every link between groups of members')
     .argument('<groups>', 'comma-separated member ids, with / between groups', parseGroups)
-    .addHelpText('after', '\nEach unlisted member is isolated.\n\nExample:\n  $ muster partition 1,2/3')
+    .addHelpText('after', `\nEach unlisted member is isolated.\n\nExample:\n  $ ${muster()} partition 1,2/3`)
     .action(async (groups: number[][], options: InstanceOptions) => {
       await withInstance(options, async ({ send }) => {
         const outcome = await send('partition', { groups });
@@ -91,7 +92,7 @@ export function addPartitionCommand(program: Command): void {
         const listed = new Set(groups.flat());
         const isolated = view.value.members.flatMap(({ id }) => (listed.has(id) ? [] : [[id]]));
         const parts = [...groups, ...isolated];
-        const human = `Partitioned: ${parts.map((group) => group.join(',')).join(' | ')}. Undo with \`muster fault heal\`.`;
+        const human = `Partitioned: ${parts.map((group) => group.join(',')).join(' | ')}. Undo with \`${muster()} fault heal\`.`;
         printResult(formatOf(options), { human, json: { groups: parts } });
         return ok(null);
       });

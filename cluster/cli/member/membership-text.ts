@@ -8,6 +8,7 @@ import type {
 } from '#api/ensemble/changes.ts';
 import { unreachable } from '#base/assert.ts';
 import { failureLines } from '../shared/outcome.ts';
+import { muster, shown } from '../shared/wording.ts';
 
 const titleVerbs: Readonly<Record<ChangeKind, string>> = {
   add: 'Adding',
@@ -36,7 +37,7 @@ export function planText(plan: ChangePlan): string {
 }
 
 function plannedStepText({ step, facts }: PlannedStep): string {
-  const fact = (name: string): string => String(facts[name] ?? '');
+  const fact = (name: string): string => shown(facts[name] ?? '');
   switch (step) {
     case 'handOver':
       return `transfer leadership if member ${fact('member')} is the leader`;
@@ -94,7 +95,7 @@ export function doneText({ kind, member, archive }: EnsembleChange, membershipSt
     case 'add':
       return membershipStatus === 'voter'
         ? `Member ${member} was added as a voter.`
-        : `Member ${member} was added as a non-voting learner. To promote it: muster member promote ${member}`;
+        : `Member ${member} was added as a non-voting learner. To promote it: ${muster()} member promote ${member}`;
     case 'promote':
       return `Member ${member} is now a voter.`;
     case 'remove':
@@ -112,7 +113,7 @@ export function doneText({ kind, member, archive }: EnsembleChange, membershipSt
 export function unfinishedText(change: EnsembleChange): string {
   const reason = change.error === null ? 'the supervisor was stopped or killed.' : change.error.what;
   return (
-    `${changeTitle(change)} stopped while ${stepLabels[change.step]}: ${reason} ` +
-    'Run `muster member continue` or `muster member abort`.'
+    `${changeTitle(change)} stopped while ${stepLabels[change.step]}: ${shown(reason)} ` +
+    `Run \`${muster()} member continue\` or \`${muster()} member abort\`.`
   );
 }

@@ -20,6 +20,7 @@ import {
   printResult,
   toCliFailure,
 } from '../shared/outcome.ts';
+import { cliMessage, muster } from '../shared/wording.ts';
 import { parseMember } from './members.ts';
 import { ChangeProgress } from './membership-progress.ts';
 import { changeTitle, doneText, planText, stepText } from './membership-text.ts';
@@ -37,7 +38,7 @@ export function addChangeCommands(program: Command): void {
   const member = program
     .command('member')
     .description('add, promote, remove or replace a member; one change at a time')
-    .addHelpText('after', changesHelp);
+    .addHelpText('after', changesHelp());
   changeCommand(member, 'add')
     .description('add a learner with the next free id and ports')
     .option('--promote', 'promote it to voter once it has caught up')
@@ -56,7 +57,7 @@ export function addChangeCommands(program: Command): void {
     changeCommand(member, kind)
       .description(description)
       .argument('<member>', 'member id', parseMember)
-      .addHelpText('after', `\nExample:\n  $ muster member ${kind} 2 --dry-run`)
+      .addHelpText('after', `\nExample:\n  $ ${muster()} member ${kind} 2 --dry-run`)
       .action((id: number, options: ChangeOptions) => run({ kind, member: id }, options));
   }
   changeCommand(member, 'continue')
@@ -65,12 +66,12 @@ export function addChangeCommands(program: Command): void {
   changeCommand(member, 'abort').description('abort a membership change at its current step').action(abort);
 }
 
-const changesHelp = `
+const changesHelp = () => `
 Changes are saved before they start. If the instance is killed during a change, restart it,
-check \`muster status\` and run \`muster member continue\`.
+check \`${muster()} status\` and run \`${muster()} member continue\`.
 
 Example:
-  $ muster member replace 2`;
+  $ ${muster()} member replace 2`;
 
 function changeCommand(parent: Command, name: string): Command {
   return withInstanceOptions(parent.command(name)).option(
@@ -142,7 +143,7 @@ function abort(options: ChangeOptions): Promise<void> {
     }
     const aborted = await send('change.abort', {});
     if (!aborted.ok) return aborted;
-    const human = `${changeTitle(aborted.value)} was aborted. Completed steps are not rolled back; see \`muster status\`.`;
+    const human = `${changeTitle(aborted.value)} was aborted. Completed steps are not rolled back; see \`${muster()} status\`.`;
     printResult(format, { human, json: { change: aborted.value } });
     return ok(null);
   });
@@ -161,7 +162,7 @@ function failureOf({ kind, member, error, step }: EnsembleChange): CliFailure {
     code: 'changeUnfinished',
     what: `The change (${kind} member ${member}) was aborted by another operator.`,
     meaning: 'Completed steps are not rolled back.',
-    todo: 'Check `muster status`.',
+    todo: cliMessage`Check \`muster status\`.`,
     facts: { step },
   };
 }
@@ -171,8 +172,8 @@ function progressUnavailable({ kind, member }: EnsembleChange, cause: CliFailure
     exit: cause?.exit ?? exitCodes.cannotServe,
     code: cause?.code ?? 'deadline',
     what: `The change (${kind} member ${member}) started, but its progress is no longer available.`,
-    meaning: `${cause === null ? 'Another change started, or the wait timed out.' : cause.what} Its state is saved.`,
-    todo: 'Run `muster status` to see the current step and how to continue.',
+    meaning: cliMessage`${cause === null ? 'Another change started, or the wait timed out.' : cause.what} Its state is saved.`,
+    todo: cliMessage`Run \`muster status\` to see the current step and how to continue.`,
     facts: { kind, member },
   };
 }

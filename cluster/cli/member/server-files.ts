@@ -6,6 +6,7 @@ import { sizeText } from '#base/size-text.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
 import { formatOf, printResult } from '../shared/outcome.ts';
 import { table } from '../shared/table.ts';
+import { muster } from '../shared/wording.ts';
 import { parseMember } from './members.ts';
 
 interface SetOptions extends InstanceOptions {
@@ -18,7 +19,7 @@ export function addServerFileCommands(program: Command): void {
     withInstanceOptions(server.command(name))
       .description(description)
       .argument('<member>', 'server id', parseMember)
-      .addHelpText('after', `\nExample:\n  $ muster server ${name} ${example}`);
+      .addHelpText('after', `\nExample:\n  $ ${muster()} server ${name} ${example}`);
   add('shell', "print the command that opens a shell with ZooKeeper's tools", '2').action((member, options) =>
     run('serverFile.shell', { member }, { options, describe: ({ command }) => command }),
   );
@@ -36,7 +37,7 @@ export function addServerFileCommands(program: Command): void {
     .option('--jvm', 'set a Java system property in conf/java.env, such as jute.maxbuffer')
     .action((member: number, name: string, ...[value = null, options]: [string | null, SetOptions]) => {
       const file = options.jvm ? 'java.env' : 'zoo.cfg';
-      const describe = () => `Saved conf/${file}. Apply it with: muster restart ${member}`;
+      const describe = () => `Saved conf/${file}. Apply it with: ${muster()} restart ${member}`;
       return run('serverFile.set', { member, file, name, value }, { options, describe });
     });
   add('write', 'replace the content of myid or an epoch file', '2 data/myid 2')
@@ -82,7 +83,6 @@ function run<Name extends Extract<CommandName, `serverFile.${string}`>>(
     printResult(formatOf(options), {
       human: describe(response.value),
       json: { ...output },
-      ...(name !== 'serverFile.set' && { isUserData: true }),
     });
     return ok(null);
   });

@@ -8,6 +8,7 @@ import { type InstanceOptions, withInstance, withInstanceOptions } from '../shar
 import { integerParser, parseDuration } from '../shared/option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from '../shared/outcome.ts';
 import { table } from '../shared/table.ts';
+import { muster } from '../shared/wording.ts';
 
 interface PruneOptions extends InstanceOptions {
   readonly olderThan?: number;
@@ -22,7 +23,7 @@ export function addArchiveCommands(program: Command): void {
     .description('show or prune the data directories of replaced and removed members');
   withInstanceOptions(archive.command('list'))
     .description('show the archived directories and their sizes')
-    .addHelpText('after', '\nExample:\n  $ muster archive list')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} archive list`)
     .action(list);
   withInstanceOptions(archive.command('prune'))
     .description('delete archived directories; only previews without --confirm')
@@ -30,7 +31,7 @@ export function addArchiveCommands(program: Command): void {
     .option('--keep <count>', 'number of newest entries to keep', integerParser({ min: 0 }), 0)
     .option('--dry-run', 'only preview, even with --confirm')
     .option('--confirm <plan>', 'apply the plan with this id')
-    .addHelpText('after', '\nExample:\n  $ muster archive prune --older-than 7d --keep 1')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} archive prune --older-than 7d --keep 1`)
     .action(prune);
 }
 

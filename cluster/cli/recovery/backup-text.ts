@@ -7,6 +7,7 @@ import { sizeText } from '#base/size-text.ts';
 import { incompleteText } from '#features/shared/tree-files/incomplete-tree.ts';
 import { fitTable } from '../shared/table.ts';
 import { unreadableLines, warningLines } from '../shared/tree-text.ts';
+import { muster, shown } from '../shared/wording.ts';
 
 /** JSON output lists more paths. */
 const maxListedPaths = 20;
@@ -22,12 +23,12 @@ export function incompleteLines(tree: Pick<BackupView, 'zxid' | 'incomplete'>): 
   const problem = incompleteText(tree);
   return problem === null
     ? []
-    : [`Warning: ${problem}. Check the servers' files with \`muster wal verify\`.`];
+    : [`Warning: ${shown(problem)}. Check the servers' files with \`${muster()} wal verify\`.`];
 }
 
 export function backupTable({ backups, unreadable }: BackupList): string {
   if (backups.length + unreadable.length === 0)
-    return 'There are no backups. Create one with `muster backup take`.';
+    return `There are no backups. Create one with \`${muster()} backup take\`.`;
   const rows = backups.map((backup) => [
     backup.name,
     hexId(backup.zxid),
@@ -40,7 +41,7 @@ export function backupTable({ backups, unreadable }: BackupList): string {
   const head = ['backup', 'up to', 'znodes', 'size', 'trigger', 'restorable from', 'verified'];
   return [
     ...(rows.length === 0 ? [] : [fitTable([head, ...rows], ['trigger', 'size', 'znodes'])]),
-    ...unreadable.map(({ name, problem }) => `${name}: ${problem}`),
+    ...unreadable.map(({ name, problem }) => `${name}: ${shown(problem)}`),
   ].join('\n');
 }
 
@@ -54,7 +55,7 @@ function restoreRangeText({ follows }: BackupView, backups: readonly BackupView[
 
 function verifiedText({ verified }: BackupView): string {
   if (verified === null) return 'never';
-  return verified.problem?.toString() ?? new Date(verified.atMs).toISOString().slice(0, 19).replace('T', ' ');
+  return shown(verified.problem ?? new Date(verified.atMs).toISOString().slice(0, 19).replace('T', ' '));
 }
 
 export function differenceText({
@@ -88,5 +89,5 @@ export function differenceText({
 
 export function scheduleText({ everyMs, kept }: BackupSchedule): string {
   if (everyMs === null) return 'Scheduled backups are off.';
-  return `A backup is taken every ${durationText(everyMs)}; the newest ${kept} are kept.`;
+  return `A backup is taken every ${shown(durationText(everyMs))}; the newest ${kept} are kept.`;
 }

@@ -11,6 +11,7 @@ import { integerParser, parseDuration, parseZxid } from '../shared/option-values
 import { type CliFailure, exitCodes, formatOf, printResult } from '../shared/outcome.ts';
 import { type Output, withOutput, withReplaceOption } from '../shared/streams.ts';
 import { withTreeOptions } from '../shared/tree-job.ts';
+import { muster, shown } from '../shared/wording.ts';
 import { backupTable, backupText, scheduleText } from './backup-text.ts';
 import { compareBackups, verifyBackups } from './check-backups.ts';
 import type { RemoteBackupOptions } from './remote-backups.ts';
@@ -35,7 +36,7 @@ export function addBackupCommands(program: Command): Command {
     .argument('[backup]', 'backup name or file (default: all backups)')
     .addHelpText(
       'after',
-      '\nExit code 1 if a backup fails verification.\n\nExamples:\n  $ muster backup verify\n  $ muster backup verify --connection prod',
+      `\nExit code 1 if a backup fails verification.\n\nExamples:\n  $ ${muster()} backup verify\n  $ ${muster()} backup verify --connection prod`,
     )
     .action(verifyBackups);
   withTreeOptions(backup.command('compare'))
@@ -45,7 +46,7 @@ export function addBackupCommands(program: Command): Command {
     .option('--path <path>', 'compare only this subtree', '/')
     .addHelpText(
       'after',
-      '\nExamples:\n  $ muster backup compare 0x1000002a --path /config\n  $ muster backup compare NAME --connection prod',
+      `\nExamples:\n  $ ${muster()} backup compare 0x1000002a --path /config\n  $ ${muster()} backup compare NAME --connection prod`,
     )
     .action(compareBackups);
   withInstanceOptions(backup.command('delete'))
@@ -53,14 +54,14 @@ export function addBackupCommands(program: Command): Command {
     .argument('<backup>', 'backup name')
     .addHelpText(
       'after',
-      '\nThis also removes the point-in-time restore range between this backup and the next.\n\nExample:\n  $ muster backup delete NAME',
+      `\nThis also removes the point-in-time restore range between this backup and the next.\n\nExample:\n  $ ${muster()} backup delete NAME`,
     )
     .action(remove);
   withInstanceOptions(backup.command('schedule'))
     .description('set the backup schedule; without options, show it')
     .option('--every <time>', 'interval such as 90s, 10m or 6h, or "off"', parseInterval)
     .option('--keep <count>', 'number of scheduled backups to keep', integerParser({ min: 1, max: 10_000 }))
-    .addHelpText('after', '\nExample:\n  $ muster backup schedule --every 10m --keep 48')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} backup schedule --every 10m --keep 48`)
     .action(schedule);
   withInstanceOptions(backup.command('import'))
     .description('create a backup from an Apache ZooKeeper data directory')
@@ -69,7 +70,7 @@ export function addBackupCommands(program: Command): Command {
     )
     .option('--logs <folder>', 'dataLogDir, if it differs from dataDir', (folder) => resolve(folder))
     .option('--up-to <zxid>', 'last transaction to include', parseZxid)
-    .addHelpText('after', importHelp)
+    .addHelpText('after', importHelp())
     .action(importServer);
   return backup;
 }
@@ -104,35 +105,38 @@ function addTakeAndList(backup: Command): void {
       integerParser({ min: 1, max: 10_000 }),
     )
     .option('--sudo', 'with servers: use sudo on the hosts')
-    .addHelpText('after', takeHelp)
+    .addHelpText('after', takeHelp())
     .action(async (servers: readonly string[], options: RemoteBackupOptions, command: Command) =>
       isRemote(command) ? (await remote()).takeFromHosts(servers, options) : take(options),
     );
   withClusterOptions(backup.command('list'))
     .description('list backups and their point-in-time restore ranges')
-    .addHelpText('after', '\nExamples:\n  $ muster backup list\n  $ muster backup list --connection prod')
+    .addHelpText(
+      'after',
+      `\nExamples:\n  $ ${muster()} backup list\n  $ ${muster()} backup list --connection prod`,
+    )
     .action(async (servers: readonly string[], options: RemoteBackupOptions, command: Command) =>
       isRemote(command) ? (await remote()).listRemoteBackups(servers, options) : list(options),
     );
 }
 
-const takeHelp = `
+const takeHelp = () => `
 With servers, reads the newest snapshot and logs of one of them, a follower if possible. Otherwise it
 backs up the local ensemble, to backups/ in its data folder. A backup is a gzipped ZooKeeper snapshot.
-\`muster recover --from BACKUP --out FOLDER\` turns it into a data directory for Apache ZooKeeper.
+\`${muster()} recover --from BACKUP --out FOLDER\` turns it into a data directory for Apache ZooKeeper.
 Exit code 1 if it may lack writes. The backup is then kept and marked as incomplete.
 
 Examples:
-  $ muster backup take ssh://zk-1 ssh://zk-2 ssh://zk-3 --folder /srv/backups --keep 48
-  $ muster backup take --to /mnt/usb/today.gz`;
+  $ ${muster()} backup take ssh://zk-1 ssh://zk-2 ssh://zk-3 --folder /srv/backups --keep 48
+  $ ${muster()} backup take --to /mnt/usb/today.gz`;
 
-const importHelp = `
+const importHelp = () => `
 Reads the newest intact snapshot and the transaction logs after it. The server may be running.
 A snapshot without logs is accepted only if no writes occurred while it was taken.
-To load the result, run \`muster backup restore NAME\`.
+To load the result, run \`${muster()} backup restore NAME\`.
 
 Example:
-  $ muster backup import /var/lib/zookeeper`;
+  $ ${muster()} backup import /var/lib/zookeeper`;
 
 function take(options: InstanceOptions & { readonly to?: string }): Promise<void> {
   const run = (output: Output | null) =>
@@ -204,10 +208,10 @@ function importText({ backup, snapshot, transactions, digest, passedOver }: Serv
   return [
     backupText(backup),
     `  from ${snapshot} and ${transactions} later transactions`,
-    ...passedOver.map((line) => `  skipped ${line}`),
+    ...passedOver.map((line) => `  skipped ${shown(line)}`),
     ...(digest === 'matches' ? ['  the digest matches the one recorded by the server'] : []),
     '',
-    `Preview a restore: muster backup restore ${backup.name} --dry-run`,
+    `Preview a restore: ${muster()} backup restore ${backup.name} --dry-run`,
   ].join('\n');
 }
 

@@ -23,6 +23,7 @@ import {
 } from '../shared/outcome.ts';
 import { type TreeOptions, withTree } from '../shared/tree-job.ts';
 import { failIfIncomplete } from '../shared/tree-text.ts';
+import { cliMessage, shown } from '../shared/wording.ts';
 import { differenceText } from './backup-text.ts';
 
 type Outcome<Value> = Promise<Result<Value, CliFailure>>;
@@ -110,7 +111,7 @@ async function verifyEach(
   }
   const lines = checked.map(({ backup, problem, partsOnly }) => {
     const successText = partsOnly === true ? subtreesOnlyText : 'verified';
-    return `${backup}: ${problem ?? successText}`;
+    return `${backup}: ${shown(problem ?? successText)}`;
   });
   printResult(formatOf(options), { human: lines.join('\n') || 'There are no backups.', json: { checked } });
   if (checked.length === 0 || checked.some(({ problem }) => problem !== null))
@@ -162,7 +163,7 @@ async function compareWithoutInstance(sides: readonly TreeSource[], options: Com
 
 const needsBackup = usageFailure(
   'With --connection, a backup is compared with "now" or with another backup.',
-  "To compare past states, use `muster diff` with --dir and a copy of a server's files.",
+  cliMessage`To compare past states, use \`muster diff\` with --dir and a copy of a server's files.`,
 );
 
 async function compareFiles(from: string, to: string, options: CompareOptions): Outcome<TreeDifference> {

@@ -2,6 +2,7 @@
 import type { PlanChoice } from '#api/outage/repair-plan.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { indentedTable } from '../shared/service-text.ts';
+import { shown } from '../shared/wording.ts';
 
 /** A server list is its own label. */
 const labels: Partial<Record<PlanChoice['kind'], readonly [label: string, ...effects: string[]]>> = {
@@ -17,7 +18,7 @@ export const choiceNotes = (choices: readonly PlanChoice[]): readonly DisplayTex
 export function choiceTable(choices: readonly PlanChoice[], idText: (id: string) => string): string {
   return indentedTable(
     choices.map(({ kind, id, text, refusesClients }, index) => {
-      const [label = String(text), ...own] = labels[kind] ?? [];
+      const [label = shown(text), ...own] = labels[kind] ?? [];
       const effects = [
         ...(index === 0 ? ['recommended'] : []),
         ...own,

@@ -18,6 +18,7 @@ import { timestampText } from '#base/timestamp.ts';
 import type { HistoryLoss } from '#features/shared/copies/list-losses.ts';
 import { countText } from '../shared/count-text.ts';
 import { fitTable } from '../shared/table.ts';
+import { shown } from '../shared/wording.ts';
 import { fitTerminal } from '../shared/wrap.ts';
 
 /** From each end of a list. */
@@ -46,7 +47,7 @@ export function comparisonText(
     .map(({ name, state }) => (state === 'damaged' ? `${name} (damaged)` : name));
   const hasRivals = histories.filter(({ isCandidate }) => isCandidate).length > 1;
   return [
-    copiesAnswer({ copies, ownWrites }).join('\n'),
+    copiesAnswer({ copies, ownWrites }).map(shown).join('\n'),
     unreadText(copies),
     ...losses.map((loss) => lossText(loss, histories.find(({ relation }) => relation === 'main')?.id ?? '')),
     ...(plan === null ? [] : lossSections(plan)),
@@ -68,7 +69,7 @@ export function comparisonText(
 
 function unreadText(copies: readonly ComparedCopy[]): string {
   const names = copies.filter(({ state }) => state === 'unknown').map(({ name }) => name);
-  const reasons = new Set(copies.flatMap(({ unread }) => unread.map((reason) => `  ${reason}`)));
+  const reasons = new Set(copies.flatMap(({ unread }) => unread.map((reason) => `  ${shown(reason)}`)));
   if (names.length === 0) return '';
   return [`The data of ${names.join(', ')} is unknown, and may include newer transactions:`, ...reasons].join(
     '\n',
@@ -95,7 +96,7 @@ function lossText({ history, counts, paths }: HistoryLoss, kept: string): string
 
 function lossSections({ missing, warningDetails }: CopiesPlan): readonly string[] {
   const warnings = warningDetails.filter(({ kind }) => kind !== 'unreadInput');
-  return [...missing.map(missingText), ...warnings.map(({ what }) => `Warning: ${what}`)];
+  return [...missing.map(missingText), ...warnings.map(({ what }) => `Warning: ${shown(what)}`)];
 }
 
 function copyRow(copy: ComparedCopy): readonly string[] {
@@ -118,7 +119,7 @@ function damageLines({ name, damage, gaps }: ComparedCopy): readonly string[] {
   return [
     ...damage.map(({ file, offset, zxid, what }) => {
       const place = offset === null || zxid === null ? '' : ` at byte ${offset}, near zxid ${hexId(zxid)}`;
-      return `  ${name}: ${file}${place}: ${what}`;
+      return `  ${name}: ${file}${place}: ${shown(what)}`;
     }),
     ...gaps.map((gap) => `  ${name}: lacks ${rangeText(gap)}`),
   ];
@@ -129,7 +130,7 @@ function historyText(history: ComparedHistory, isUndecided: boolean): string {
   const start = commonZxid === '0' ? 'from the start' : `after ${hexId(commonZxid)}`;
   return [
     `History ${id} (${copies.join(', ')}) has ${countText(transactions, 'transaction')} of its own ${start}, including ${countText(writes, 'write')}.`,
-    ...(String(why) === '' ? [] : [`  ${why}`]),
+    ...(shown(why) === '' ? [] : [`  ${shown(why)}`]),
     ...(isUndecided || !isCandidate ? entryLines(entries, transactions) : []),
   ].join('\n');
 }
@@ -167,7 +168,7 @@ function planSections(plan: CopiesPlan, histories: readonly ComparedHistory[]): 
       `  logs      ${replayed.join(', ') || 'none'}`,
       `  digest    ${digestTexts[plan.digest]}`,
     ].join('\n'),
-    plan.notes.map((note) => `* ${note}`).join('\n'),
+    plan.notes.map((note) => `* ${shown(note)}`).join('\n'),
     ...leftOut,
     plan.isComplete && leftOut.length === 0 ? 'No transaction known from the input is missing.' : '',
   ];
@@ -181,7 +182,7 @@ function missingText(missing: MissingTransactions): string {
   const isUnverified = entries.length > 0 && (reason === 'unreadable' || reason === 'incomplete');
   return [
     `Missing: ${[countText(count, 'transaction'), rangeText(missing), fromMs === toMs ? '' : times].filter(Boolean).join(', ')}.`,
-    `  ${what}${isUnverified ? ' The damaged bytes suggest:' : ''}`,
+    `  ${shown(what)}${isUnverified ? ' The damaged bytes suggest:' : ''}`,
     ...entryLines(entries, count),
   ].join('\n');
 }
@@ -194,7 +195,7 @@ export function stepsText({ folder, steps }: RecoveredDirectory): string {
   return [
     `Wrote ${folder} and read it back. To install it:`,
     ...steps.flatMap(({ text, command }, index) => [
-      fitTerminal(`  ${index + 1}. ${text}`, process.stdout),
+      fitTerminal(`  ${index + 1}. ${shown(text)}`, process.stdout),
       ...(command?.split('\n') ?? []).map((line) => `       ${line}`),
     ]),
   ].join('\n');

@@ -3,6 +3,7 @@ import { isInReport } from '#api/outage/service-report.ts';
 import type { RecoveryEnd } from '#features/production/outage/incident/recovery-environment.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { type NextCommand, paragraphs, serviceText } from '../shared/service-text.ts';
+import { shown } from '../shared/wording.ts';
 import { choiceNotes, choiceTable } from './choice-text.ts';
 import type { TerminalOperator } from './terminal-operator.ts';
 
@@ -30,7 +31,7 @@ export function endingText(
   const phases = outcome === 'planned' || outcome === 'declined' ? operator.takePhases() : '';
   const lines = [...(operator.proposal?.obstacles ?? []), ...texts]
     .filter((it) => !isRepeated(it))
-    .map(String);
+    .map(shown);
   const own = [...new Set(lines)].join('\n');
   // The reason of a failure comes before the plan that Muster would have made next.
   const details = outcome === 'failed' ? [own, findings] : [findings, phases, own];

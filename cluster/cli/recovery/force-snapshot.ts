@@ -8,14 +8,15 @@ import { ok } from '#base/result.ts';
 import { integerParser } from '../shared/option-values.ts';
 import { formatOf, printResult, reportFailure, showStatus, usageFailure } from '../shared/outcome.ts';
 import { type TreeOptions, withTree, withTreeOptions } from '../shared/tree-job.ts';
+import { muster } from '../shared/wording.ts';
 
-const help = `
+const help = () => `
 ZooKeeper starts a snapshot and a new transaction log after at most snapCount transactions. This command
 sends enough transactions for two snapshots, and changes no znode. Use it if the files of a running server
 were deleted. The folder version-2 must exist and have room for both snapshots, or the server exits.
 
 Example:
-  $ muster force-snapshot --connection zk-1:2181 --allow-writes zk-1:2181`;
+  $ ${muster()} force-snapshot --connection zk-1:2181 --allow-writes zk-1:2181`;
 
 export function addForceSnapshotCommand(program: Command): void {
   withTreeOptions(program.command('force-snapshot'), { writes: true })
@@ -26,7 +27,7 @@ export function addForceSnapshotCommand(program: Command): void {
       integerParser({ min: 2, max: 2 ** 31 - 1 }),
       100_000,
     )
-    .addHelpText('after', help)
+    .addHelpText('after', help())
     .action(forceSnapshot);
 }
 
@@ -51,7 +52,7 @@ async function forceSnapshot(options: TreeOptions & { readonly snapCount: number
         zxid = sent.value.zxid;
       }
       printResult(formatOf(options), {
-        human: `Sent ${transactions} transactions, up to zxid ${hexId(zxid)}. A client cannot see the snapshots, so check the files with \`muster collect --with-data\` and \`muster diagnose\` before you stop a server.`,
+        human: `Sent ${transactions} transactions, up to zxid ${hexId(zxid)}. A client cannot see the snapshots, so check the files with \`${muster()} collect --with-data\` and \`${muster()} diagnose\` before you stop a server.`,
         json: { transactions, zxid },
       });
       return ok(null);

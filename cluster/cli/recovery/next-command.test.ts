@@ -46,9 +46,9 @@ it.each<[Partial<RecoveryEnd>, HostsOptions, string | undefined]>([
     name: 'recover',
     hasTerminal: false,
   });
-  expect(step ? `${step.heading}${step.command.replace('muster recover ssh://zk-1', '')}` : undefined).toBe(
-    expected,
-  );
+  expect(
+    step ? `${step.heading}${String(step.command).replace('muster recover ssh://zk-1', '')}` : undefined,
+  ).toBe(expected);
 });
 
 it('lets a person at a terminal approve each phase, and quotes the sources', { tags: ['posix'] }, () => {
@@ -58,6 +58,6 @@ it('lets a person at a terminal approve each phase, and quotes the sources', { t
       ['ssh://zk-1?runAs=zk'],
       {},
       { name: 'recover', hasTerminal: true },
-    )?.command,
+    )?.command.toString(),
   ).toBe("muster recover 'ssh://zk-1?runAs=zk'");
 });

@@ -6,6 +6,7 @@ import type { RecoveryEnd } from '#features/production/outage/incident/recovery-
 import type { FormatOptions } from '../shared/outcome.ts';
 import type { ConnectionOptions } from '../shared/select-connection.ts';
 import type { NextCommand } from '../shared/service-text.ts';
+import { cliMessage } from '../shared/wording.ts';
 
 /** The options that the next command keeps. */
 export interface KeptOptions extends FormatOptions, ConnectionOptions {
@@ -88,6 +89,6 @@ export function nextStep(
   ];
   return {
     heading: headingOf(ending),
-    command: [`muster ${name}`, ...words.map((word) => quoteArgument(word))].join(' '),
+    command: cliMessage`muster ${[name, ...words.map((word) => quoteArgument(word))].join(' ')}`,
   };
 }

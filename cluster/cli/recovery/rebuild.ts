@@ -5,6 +5,7 @@ import { hex } from '#base/ids.ts';
 import { ok } from '#base/result.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';
 import { exitCodes, formatOf, printResult } from '../shared/outcome.ts';
+import { muster, shown } from '../shared/wording.ts';
 import { resolveBackup } from './check-backups.ts';
 
 interface RebuildOptions extends InstanceOptions {
@@ -13,7 +14,7 @@ interface RebuildOptions extends InstanceOptions {
   readonly keepEpoch?: true;
 }
 
-const help = `
+const help = () => `
 Without --confirm, only shows the plan. The plan id becomes invalid if the state changes.
 
 Rejected while any data directory is readable, because it has newer data than a backup. Members start
@@ -22,9 +23,9 @@ that clients have seen, so clients can reconnect without a restart. The exit cod
 does not join the rebuilt ensemble.
 
 Example:
-  $ muster backup list
-  $ muster rebuild NAME
-  $ muster rebuild NAME --confirm 3f9c0a12b7de`;
+  $ ${muster()} backup list
+  $ ${muster()} rebuild NAME
+  $ ${muster()} rebuild NAME --confirm 3f9c0a12b7de`;
 
 export function addRebuildCommand(program: Command): void {
   withInstanceOptions(program.command('rebuild'))
@@ -33,7 +34,7 @@ export function addRebuildCommand(program: Command): void {
     .option('--confirm <plan>', 'apply the plan with this id')
     .option('--dry-run', 'only preview, even with --confirm')
     .option('--keep-epoch', "drills only: reuse the backup's epoch to see how clients react")
-    .addHelpText('after', help)
+    .addHelpText('after', help())
     .action((backup: string, options: RebuildOptions) => {
       const source: RebuildSource = {
         backup: resolveBackup(backup),
@@ -64,7 +65,7 @@ function planLines({ plan, preconditions, ...outcome }: RebuildSummary): readonl
     `  members    ${outcome.members.join(', ')}, each with a new data directory`,
     `  epoch      zxids continue above ${epochText(outcome)}; all sessions expire`,
     ...(preconditions.length === 0 ? [] : ['Preconditions:']),
-    ...preconditions.map(({ kind, what }) => `  ${kind.padEnd(12)}${what}`),
+    ...preconditions.map(({ kind, what }) => `  ${kind.padEnd(12)}${shown(what)}`),
     '',
     `Nothing was changed. To apply the plan, repeat with --confirm ${plan}`,
   ];
@@ -80,7 +81,7 @@ function doneLines(outcome: RebuildSummary): readonly string[] {
     'Clients reconnect with new sessions and must recreate their ephemeral znodes.',
     ...unavailable.map(
       (id) =>
-        `Warning: member ${id} did not join the ensemble. Find the cause with \`muster logs ${id}\`, repair it, and start the member if it is down. Do not repeat the rebuild.`,
+        `Warning: member ${id} did not join the ensemble. Find the cause with \`${muster()} logs ${id}\`, repair it, and start the member if it is down. Do not repeat the rebuild.`,
     ),
   ];
 }

@@ -20,7 +20,8 @@ import {
 } from '#features/shared/copies/write-recovered.ts';
 import { type FileOptions, selectionOf } from '../shared/file-options.ts';
 import { withScanner } from '../shared/open-files.ts';
-import { exitCodes, formatOf, printLine, printResult, withInstalledCommand } from '../shared/outcome.ts';
+import { exitCodes, formatOf, printLine, printResult } from '../shared/outcome.ts';
+import { muster } from '../shared/wording.ts';
 import { fitTerminal } from '../shared/wrap.ts';
 import { comparisonText, exportedText, stepsText } from './copies-text.ts';
 
@@ -57,12 +58,9 @@ export function recoverCopies(options: CopiesOptions): Promise<void> {
     const { exported, written } = await writeTargets(comparison, targets, options);
 
     const human = [comparisonText(view, losses), ...exported.map(exportedText)].join('\n\n');
-    printResult(formatOf(options), { human, isUserData: true, json: { ...view, losses, exported, written } });
+    printResult(formatOf(options), { human, json: { ...view, losses, exported, written } });
     if (!options.json) {
-      const next =
-        written === null
-          ? withInstalledCommand(nextStep(view, options, exported.length > 0))
-          : stepsText(written);
+      const next = written === null ? nextStep(view, options, exported.length > 0) : stepsText(written);
       // Commands are not wrapped, so that they can be copied.
       printLine(`\n${next}`);
       if (dropsList) printLine(fitTerminal(`\n${withoutServerList}`, process.stdout));
@@ -106,7 +104,7 @@ function commandWith(options: CopiesOptions, further: readonly string[]): string
     limit.at.kind === 'zxid' ? hexId(limit.at.zxid) : new Date(limit.at.timeMs).toISOString(),
   ];
   const words = ['--from', ...from, ...logs, ...(point ?? []), ...further];
-  return `  muster recover ${words.map((word) => quoteArgument(word)).join(' ')}`;
+  return `  ${muster()} recover ${words.map((word) => quoteArgument(word)).join(' ')}`;
 }
 
 function nextStep(

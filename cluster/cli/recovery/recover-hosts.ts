@@ -15,6 +15,7 @@ import { exitCodes, formatOf, printResult, reportFailure, toCliFailure } from '.
 import { runtime } from '../shared/runtime.ts';
 import type { NextCommand } from '../shared/service-text.ts';
 import { stopSignals } from '../shared/stop-signals.ts';
+import { shown } from '../shared/wording.ts';
 import { endingText } from './ending-text.ts';
 import { type KeptOptions, nextStep } from './next-command.ts';
 import { selectTarget } from './select-target.ts';
@@ -62,7 +63,7 @@ export async function runInTerminal(
   const attempt = async (): Outcome<SessionEnd> => {
     const incident = open();
     if (!incident.ok) return incident;
-    signals.onForce(() => operator.report(describeForcedEnd(incident.value).join('\n')));
+    signals.onForce(() => operator.report(describeForcedEnd(incident.value).map(shown).join('\n')));
     for (const warning of incident.value.warnings) operator.report(warning);
     const ended = await catchFileErrors(() =>
       run(

@@ -18,6 +18,7 @@ import {
   printResult,
   toCliFailure,
 } from '../shared/outcome.ts';
+import { muster } from '../shared/wording.ts';
 import { comparisonText } from './copies-text.ts';
 
 export type ServerOutcome = CommandOutput<'recovery.runServers'>;
@@ -56,16 +57,16 @@ export function printServerRecovery(
   const lines = dryRun
     ? [
         'Nothing was changed. To install this result on every server:',
-        `  muster recover${dataOption} --survivor ${survivor} --confirm ${plan?.id}`,
+        `  ${muster()} recover${dataOption} --survivor ${survivor} --confirm ${plan?.id}`,
       ]
     : [
         'Installed the result on every server.',
         ...archived.map((folder) => `Old data files: ${folder}`),
         ...unavailable.map(
           (id) =>
-            `Warning: member ${id} did not join the ensemble. Find the cause with \`muster logs ${id}\`.`,
+            `Warning: member ${id} did not join the ensemble. Find the cause with \`${muster()} logs ${id}\`.`,
         ),
-        ...(isUp ? [] : ['Start the servers:', `  muster up${dataOption}`]),
+        ...(isUp ? [] : ['Start the servers:', `  ${muster()} up${dataOption}`]),
       ];
   printResult(formatOf(options), {
     human: [comparisonText(outcome), '', ...lines].join('\n'),

@@ -14,6 +14,7 @@ import { entryLines } from '../log/entry-lines.ts';
 import { countText } from '../shared/count-text.ts';
 import { failureLines } from '../shared/outcome.ts';
 import { fitTable } from '../shared/table.ts';
+import { muster, shown } from '../shared/wording.ts';
 
 export function scanText(
   { members, recommended, unassisted }: RecoveryScan,
@@ -32,7 +33,7 @@ export function scanText(
     unassisted
       ? 'Unassisted drill: no recommendation. `--survivor N` previews a forced recovery.'
       : recommended === null
-        ? 'No data directory is usable. If all are permanently lost, run `muster rebuild` with a backup.'
+        ? `No data directory is usable. If all are permanently lost, run \`${muster()} rebuild\` with a backup.`
         : `Recommended survivor: member ${recommended}, which has the most up-to-date log.`,
     '',
   ];
@@ -76,16 +77,17 @@ function logCells(
 
 function notes({ member, directory }: ScannedMember): readonly string[] {
   const note = (text: string): string => `  member ${member}: ${text}`;
-  if (directory.kind === 'unreadable') return [note(`${directory.error.what} (${directory.error.file})`)];
+  if (directory.kind === 'unreadable')
+    return [note(`${shown(directory.error.what)} (${directory.error.file})`)];
   if (directory.kind !== 'readable') return [];
   const { damage, fenced, votingBound, problem } = directory;
   return [
     ...damage.map(({ what, file, offset }) =>
-      note(`${what} (${file}${offset === null ? '' : ` at byte ${offset}`})`),
+      note(`${shown(what)} (${file}${offset === null ? '' : ` at byte ${offset}`})`),
     ),
     ...(votingBound === null ? [] : [note('lost data that it may have acknowledged')]),
-    ...(fenced === null ? [] : [note(`fenced itself: ${fenced}`)]),
-    ...(problem === null ? [] : [note(`cannot rebuild the store: ${problem}`)]),
+    ...(fenced === null ? [] : [note(`fenced itself: ${shown(fenced)}`)]),
+    ...(problem === null ? [] : [note(`cannot rebuild the store: ${shown(problem)}`)]),
   ];
 }
 
@@ -101,7 +103,7 @@ export function planText(
   { plan, refusals, scan: { majority, recommended } }: RecoveryPreview,
   { survivor, dataOption, terms }: PlanTextOptions,
 ): readonly string[] {
-  const command = (parts: string) => `muster recover${dataOption} ${parts}`;
+  const command = (parts: string) => `${muster()} recover${dataOption} ${parts}`;
   if (plan !== null)
     return [
       ...planLines(plan, terms),
@@ -118,7 +120,7 @@ export function planText(
   if (majority !== null) {
     return [
       `No recovery is needed: ${majority.length} members can start and form a quorum.`,
-      `  muster up${dataOption}`,
+      `  ${muster()} up${dataOption}`,
     ];
   }
   return recommended === null
@@ -161,9 +163,9 @@ function planLines(plan: RecoveryPlan, terms: EngineTerms): readonly string[] {
     `  append     entry ${appended.index} of ${terms.term} ${appended.term}: member ${survivor} becomes the only voter, ` +
       `all sessions expire, zxids continue above ${hex(zxidOf(term(appended.term), 0))}`,
     `  fence      ${givenUp.length === 0 ? 'no members' : memberList(givenUp)}: ${removedIncarnations} incarnations can never rejoin`,
-    ...plan.warnings.map((warning) => `  warning    ${warning}`),
+    ...plan.warnings.map((warning) => `  warning    ${shown(warning)}`),
     'Preconditions:',
-    ...plan.preconditions.map(({ kind, what }) => `  ${kind.padEnd(12)}${what}`),
+    ...plan.preconditions.map(({ kind, what }) => `  ${kind.padEnd(12)}${shown(what)}`),
   ];
 }
 
@@ -192,10 +194,10 @@ export function nextCommands(
   }: { readonly dataOption: string; readonly elections: 'automatic' | 'manual'; readonly isUp: boolean },
 ): readonly string[] {
   return [
-    ...(isUp ? [] : [`muster up${dataOption}`]),
+    ...(isUp ? [] : [`${muster()} up${dataOption}`]),
     // With manual elections, even a sole voter must be told to campaign.
-    ...(elections === 'manual' ? [`muster campaign ${survivor}${dataOption}`] : []),
-    ...lost.map((member) => `muster member replace ${member}${dataOption}`),
+    ...(elections === 'manual' ? [`${muster()} campaign ${survivor}${dataOption}`] : []),
+    ...lost.map((member) => `${muster()} member replace ${member}${dataOption}`),
   ];
 }
 

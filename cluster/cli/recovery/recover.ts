@@ -41,6 +41,7 @@ import {
   usageFailure,
 } from '../shared/outcome.ts';
 import { serverScanText } from '../shared/server-files-text.ts';
+import { cliMessage, muster, shown } from '../shared/wording.ts';
 import { type CopiesOptions, recoverCopies } from './recover-copies.ts';
 import type { HostsOptions } from './recover-hosts.ts';
 import { printServerRecovery, recoverStoppedServers, type ServerOutcome } from './recover-servers.ts';
@@ -91,7 +92,7 @@ export function addRecoverCommand(program: Command): void {
     .option('--survivor <member>', 'member to recover from; otherwise, the copy or history to keep')
     .option('--confirm <plan>', 'apply the plan with this id')
     .option('--dry-run', 'only preview, even with --confirm')
-    .addHelpText('after', help)
+    .addHelpText('after', help())
     .action(async (servers: readonly string[], options: CopiesOptions & FolderOptions & HostsOptions) => {
       requireOption(command, 'from', [
         'logs',
@@ -135,7 +136,7 @@ export function addRecoverCommand(program: Command): void {
     });
 }
 
-const help = `
+const help = () => `
 With servers, collects their files, shows the cause and a plan, asks before each phase, and verifies
 the result. After an interruption, the same command continues.
 
@@ -148,12 +149,12 @@ directories, and with --survivor shows what would be kept and lost. The plan id 
 the state changes. A data directory is archived before it is modified.
 
 Examples:
-  $ muster recover --sample
-  $ muster recover ssh://zk-1 ssh://zk-2 ssh://zk-3
-  $ muster recover --from zk1.tar.gz zk2.tar.gz zk3.tar.gz --out recovered
-  $ muster recover
-  $ muster recover --survivor 1
-  $ muster recover --survivor 1 --confirm 3f9c0a12b7de`;
+  $ ${muster()} recover --sample
+  $ ${muster()} recover ssh://zk-1 ssh://zk-2 ssh://zk-3
+  $ ${muster()} recover --from zk1.tar.gz zk2.tar.gz zk3.tar.gz --out recovered
+  $ ${muster()} recover
+  $ ${muster()} recover --survivor 1
+  $ ${muster()} recover --survivor 1 --confirm 3f9c0a12b7de`;
 
 /** Recovery runs through the instance if there is one, otherwise directly on the data folder. */
 interface RecoveryBackend {
@@ -261,7 +262,7 @@ async function recoverWith(
   if (unavailable !== null) {
     const scan = await backend.scan();
     if (!scan.ok) return scan;
-    const human = serverScanText(scan.value, scan.value.majority === null ? String(unavailable.todo) : null);
+    const human = serverScanText(scan.value, scan.value.majority === null ? shown(unavailable.todo) : null);
     printResult(formatOf(options), {
       human,
       json: { dryRun: true, ...scan.value, plan: null, refusals: [] },
@@ -305,7 +306,7 @@ function dataOption({ data }: RecoverOptions): string {
 
 const noSurvivor = usageFailure(
   '--confirm requires --survivor.',
-  'Run `muster recover --survivor N --confirm PLAN`.',
+  cliMessage`Run \`muster recover --survivor N --confirm PLAN\`.`,
 );
 
 function failureOf({ code, what, meaning, todo }: RecoveryRefusal): CliFailure {

@@ -29,6 +29,7 @@ import {
 import { selectConnection } from '../shared/select-connection.ts';
 import { stopSignals } from '../shared/stop-signals.ts';
 import { table } from '../shared/table.ts';
+import { cliMessage, shown } from '../shared/wording.ts';
 
 export interface RemoteBackupOptions extends FormatOptions {
   readonly connection?: string;
@@ -46,7 +47,7 @@ function selectCluster(
     return fail(
       usageFailure(
         `"${refusedSourceText(other)}" is not a server, such as ssh://HOST or docker://CONTAINER.`,
-        'Name the folder of a new backup with --folder. To convert a data directory, use `muster backup import`.',
+        cliMessage`Name the folder of a new backup with --folder. To convert a data directory, use \`muster backup import\`.`,
       ),
     );
   const checked = checkSources(named);
@@ -74,7 +75,7 @@ export async function takeFromHosts(named: readonly string[], options: RemoteBac
   void signals.requested.then(() => cancellation.abort());
   const taken = await takeRemoteBackup(
     { ...cluster.value, folder, keep, home: stateFolder(hostContext()) },
-    { signal: cancellation.signal, onProgress: (text) => showStatus(String(text)) },
+    { signal: cancellation.signal, onProgress: (text) => showStatus(shown(text)) },
   ).finally(signals.release);
   if (!taken.ok) return reportFailure(toCliFailure(taken.error), format);
   printResult(format, { human: takenText(taken.value), json: taken.value });
@@ -102,7 +103,9 @@ function takenText({
       : 'Warning: It may lack acknowledged writes, so it is marked as incomplete.',
     ...notes,
     ...(removed.length === 0 ? [] : [`Deleted ${countText(removed.length, 'older backup')}.`]),
-  ].join('\n');
+  ]
+    .map(shown)
+    .join('\n');
 }
 
 export async function knownBackups(
@@ -148,7 +151,7 @@ export async function listRemoteBackups(
     rows.length === 0
       ? 'No backup of this cluster is known on this computer.'
       : table([['up to', 'znodes', 'size', 'backup'], ...rows]),
-    ...list.value.unreadable.map(({ name, problem }) => `${name}: ${problem}`),
+    ...list.value.unreadable.map(({ name, problem }) => `${name}: ${shown(problem)}`),
   ];
-  printResult(formatOf(options), { human: lines.join('\n'), isUserData: true, json: list.value });
+  printResult(formatOf(options), { human: lines.join('\n'), json: list.value });
 }

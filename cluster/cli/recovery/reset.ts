@@ -12,6 +12,7 @@ import { confirm, isInteractive } from '../shared/confirm.ts';
 import { withInstance } from '../shared/instance-client.ts';
 import { type FolderOptions, lockDamagedFolder, withFolderOptions } from '../shared/offline-folder.ts';
 import { type CliFailure, exitCodes, formatOf, printError, printResult } from '../shared/outcome.ts';
+import { muster, shown } from '../shared/wording.ts';
 
 interface ResetOptions extends FolderOptions {
   readonly yes?: true;
@@ -19,18 +20,18 @@ interface ResetOptions extends FolderOptions {
 
 type Outcome = Promise<Result<null, CliFailure>>;
 
-const help = `
+const help = () => `
 The new ensemble is empty, and has the same engine, settings and ports. The old data is moved to the archive, and
 backups are kept. It also works while Muster is not running. It never acts on a connection or a drill.
 
 Example:
-  $ muster reset`;
+  $ ${muster()} reset`;
 
 export function addResetCommand(program: Command): void {
   withFolderOptions(program.command('reset'))
     .description('start again: archive the local ensemble and create a new one')
     .option('--yes', 'do not ask for confirmation')
-    .addHelpText('after', help)
+    .addHelpText('after', help())
     .action((options: ResetOptions) =>
       withInstance(
         options,
@@ -68,7 +69,7 @@ async function resetStopped(options: ResetOptions): Outcome {
 async function askToReset(folder: string, { yes }: ResetOptions): Outcome {
   if (yes) return ok(null);
   if (isInteractive()) {
-    printError(String(nextStepMessages.resetPreview));
+    printError(shown(nextStepMessages.resetPreview));
     if (await confirm(`Replace the ensemble in ${folder}?`)) return ok(null);
   }
   return fail({
@@ -87,7 +88,7 @@ function printReset(
 ): Result<null, never> {
   const next = options.isRunning
     ? 'The new ensemble is healthy.'
-    : 'The next `muster up` on this folder creates the new one.';
+    : `The next \`${muster()} up\` on this folder creates the new one.`;
   printResult(formatOf(options), {
     human: `Archived the old ensemble in ${archive}.\n${next}`,
     json: { archive },

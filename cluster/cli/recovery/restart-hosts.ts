@@ -7,6 +7,7 @@ import { Incident } from '#features/production/outage/incident/incident-folder.t
 import { unfinishedRestart } from '#features/production/outage/incident/restart/restart-incident.ts';
 import { restartSources } from '#features/production/outage/incident/worker/restart-sources.ts';
 import type { SessionEnd } from '#features/production/outage/incident/worker/session.ts';
+import { joinText } from '#i18n/message.ts';
 import { formatOf, reportFailure } from '../shared/outcome.ts';
 import { findingsText, risksText, verdictText } from '../shared/restart-check-text.ts';
 import { runtime } from '../shared/runtime.ts';
@@ -79,7 +80,10 @@ function withCheck(ending: SessionEnd, shown: RestartCheck | undefined) {
     return { ...ending, check };
   const servers = report.servers.map((row) => {
     const server = check.servers.find(({ name }) => name === row.name);
-    return { ...row, result: [row.result, server && verdictText(server)].filter(Boolean).join('; ') };
+    return {
+      ...row,
+      result: joinText([row.result, server && verdictText(server)].filter(Boolean), '; '),
+    };
   });
   return { ...ending, report: { ...report, servers }, check };
 }

@@ -5,17 +5,18 @@ import { reportAssistance } from '../shared/drill-assistance.ts';
 import { type TargetOptions, withTargetOptions } from '../shared/instance-connection.ts';
 import { integerParser } from '../shared/option-values.ts';
 import { formatOf, reportFailure, usageFailure } from '../shared/outcome.ts';
+import { cliMessage, muster } from '../shared/wording.ts';
 import type { HostsOptions } from './recover-hosts.ts';
 
-const help = `
-All servers are checked as by "muster doctor". If one is not safe to restart, none is stopped and the exit code is 1.
+const help = () => `
+All servers are checked as by "${muster()} doctor". If one is not safe to restart, none is stopped and the exit code is 1.
 After a change, that check starts an empty trial server on each host for a few seconds.
 They are restarted one at a time, the leader last. If a new process has lost an address, a flag or its user, the
 restart ends before the next stop. Ctrl-C first starts a stopped server, and the same command continues.
 
 Examples:
-  $ muster restart 2
-  $ muster restart ssh://zk-1 ssh://zk-2 ssh://zk-3 --dry-run`;
+  $ ${muster()} restart 2
+  $ ${muster()} restart ssh://zk-1 ssh://zk-2 ssh://zk-3 --dry-run`;
 
 const isSource = (word: string) => word.includes('://');
 
@@ -44,7 +45,7 @@ export function addRestartCommand(program: Command): void {
     .option('--no-trial', 'with servers: start no trial server')
     .option('--sudo', 'with ssh:// or local://: work as root')
     .option('--new', 'with servers: also restart those that an unfinished run has restarted')
-    .addHelpText('after', help)
+    .addHelpText('after', help())
     .action(async (words: readonly string[], options: TargetOptions & HostsOptions) => {
       if (words.every(isSource) && (words.length > 0 || options.connection !== undefined)) {
         await reportAssistance(words);
@@ -56,7 +57,7 @@ export function addRestartCommand(program: Command): void {
       );
       if (member !== undefined && other === undefined && !hasServerOption)
         return controlMember({ command: 'member.restart', done: 'restarted' }, parseTarget(member), options);
-      const todo = 'Run `muster restart 2`, or `muster restart ssh://zk-1 ssh://zk-2 ssh://zk-3`.';
+      const todo = cliMessage`Run \`muster restart 2\`, or \`muster restart ssh://zk-1 ssh://zk-2 ssh://zk-3\`.`;
       const what = hasServerOption
         ? 'These options need servers such as ssh://HOST.'
         : 'Name one member, or every server.';

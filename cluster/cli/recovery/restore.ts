@@ -57,6 +57,7 @@ import {
   unreadableLines,
   warningLines,
 } from '../shared/tree-text.ts';
+import { cliMessage, muster, shown } from '../shared/wording.ts';
 import { differenceText, incompleteLines } from './backup-text.ts';
 import { addBackupCommands } from './backups.ts';
 import { resolveBackup } from './check-backups.ts';
@@ -98,14 +99,14 @@ export function addRestoreCommands(program: Command): void {
     .argument('[backup]', 'backup name or file; optional with --up-to or --before')
     .option('--path <path>', 'restore only this subtree, using ordinary writes', '/')
     .option('--recreate', recreateHelp)
-    .addHelpText('after', restoreHelp)
+    .addHelpText('after', restoreHelp())
     .action(restore);
   withReplaceOption(withFileOptions(withTreeOptions(program.command('export')), { hasPast: true }))
     .description('export a subtree as JSON lines')
     .argument('<path>', 'absolute path')
     .argument('<file>', 'output file, compressed if it ends in .gz, or - for standard output')
     .option('--backup <backup>', 'export from this backup instead of the live tree')
-    .addHelpText('after', exportHelp)
+    .addHelpText('after', exportHelp())
     .action((path: string, file: string, options: ExportOptions) =>
       withOutput(file, options, (output) => exportTree(path, output, options)),
     );
@@ -119,7 +120,7 @@ export function addRestoreCommands(program: Command): void {
     .argument('[path]', 'destination path (default: the original path)')
     .option('--check', 'change nothing, and exit with 1 unless the import is complete')
     .option('--recreate', recreateHelp)
-    .addHelpText('after', importHelp)
+    .addHelpText('after', importHelp())
     .action((name: string, path: string | undefined, options: ImportOptions) =>
       withInput(name, options, (file) =>
         importTree({ file, path: path ?? null }, { ...options, sourceName: name }),
@@ -134,43 +135,43 @@ export const noRemoteHistory = usageFailure(
 
 const recreateHelp = 'also create what clients have deleted since an earlier run with this file';
 
-const exportHelp = `
+const exportHelp = () => `
 On a remote cluster, znodes that an ACL hides are listed, and the exit code is then 1.
 Container and TTL znodes are exported from it as persistent znodes, because a client cannot identify them.
 
 Examples:
-  $ muster export /config config.jsonl
-  $ muster export / kafka.jsonl --connection kafka --rate 5000
-  $ muster export /config config.jsonl --dir /var/lib/zookeeper --before 2026-03-01T14:05Z`;
+  $ ${muster()} export /config config.jsonl
+  $ ${muster()} export / kafka.jsonl --connection kafka --rate 5000
+  $ ${muster()} export /config config.jsonl --dir /var/lib/zookeeper --before 2026-03-01T14:05Z`;
 
-const importHelp = `
+const importHelp = () => `
 Without a path, the znodes return to their original place, also through a chroot. If the file does
 not record that place, the command asks for the path. The path is the new root of a Muster export, and
 the parent of the znodes in a ZooNavigator export.
-"--existing unchanged" applies a file of \`muster recover --export\`. It overwrites or deletes a znode
+"--existing unchanged" applies a file of \`${muster()} recover --export\`. It overwrites or deletes a znode
 only if that is still as in the compared copies, and lists the others as kept. It needs --confirm or
 --keep-versions only if a data version is too high to keep.
 
 Examples:
-  $ muster import config.jsonl /staging/config --dry-run
-  $ muster import other.jsonl --connection prod --allow-writes prod --existing unchanged`;
+  $ ${muster()} import config.jsonl /staging/config --dry-run
+  $ ${muster()} import other.jsonl --connection prod --allow-writes prod --existing unchanged`;
 
-const restoreHelp = `
+const restoreHelp = () => `
 With --path, only that subtree changes. Otherwise the whole tree is replaced atomically and all
 sessions expire; Apache ZooKeeper servers are restarted for this. Ephemeral znodes are not restored.
 A restore that overwrites or deletes data requires --confirm with the plan id from --dry-run, and takes
 a backup first.
 
 With --connection, --path is required and is relative to the chroot. An undo file is saved instead
-of a backup; see \`muster undo\`.
+of a backup; see \`${muster()} undo\`.
 
-To find the zxid of a write, use \`muster log\` or \`muster wal export\`.
+To find the zxid of a write, use \`${muster()} log\` or \`${muster()} wal export\`.
 
 Examples:
-  $ muster backup restore NAME --path /app --connection prod --allow-writes prod
-  $ muster backup restore --path /config --before 0x1000002a
-  $ muster backup restore NAME --dry-run
-  $ muster backup restore NAME --confirm 3f9c0a12b7de-41`;
+  $ ${muster()} backup restore NAME --path /app --connection prod --allow-writes prod
+  $ ${muster()} backup restore --path /config --before 0x1000002a
+  $ ${muster()} backup restore NAME --dry-run
+  $ ${muster()} backup restore NAME --confirm 3f9c0a12b7de-41`;
 
 export function withMergeOptions(
   command: Command,
@@ -228,8 +229,7 @@ async function restoreSubtree(backup: string | undefined, options: RestoreOption
   const hasPath = command.getOptionValueSource('path') !== 'default';
   if (backup === undefined || zxidLimitOf(options) !== null || !hasPath) {
     const what = 'With --connection, a restore takes a backup and --path, and no point in time.';
-    const todo =
-      'To restore a whole backup, also on new hosts, run `muster recover ssh://HOST ... --verify BACKUP`.';
+    const todo = cliMessage`To restore a whole backup, also on new hosts, run \`muster recover ssh://HOST ... --verify BACKUP\`.`;
     return reportFailure(usageFailure(what, todo), formatOf(options));
   }
   const file = await (await import('./remote-backups.ts')).findBackupFile(backup, options);
@@ -330,7 +330,6 @@ async function exportTree(path: string, output: Output, options: ExportOptions):
         ...warningLines(warnings),
         ...incompleteLines(written.value),
       ].join('\n'),
-      isUserData: true,
       json: { file: output.name, znodes, skipped, sizeBytes, zxid, unreadable, incomplete, warnings },
     });
     if (incomplete !== undefined) process.exitCode = exitCodes.refused;
@@ -372,9 +371,11 @@ export function printWritten(
     ...(options.move ? sourceLines : []),
     ...notes,
     ...undoResultLines(undo, options),
-  ].join('\n');
+  ]
+    .map(shown)
+    .join('\n');
   const json = { dryRun: false, ...plan, zxid: null, before, beforeZxid, differing, source, undo };
-  printResult(formatOf(options), { human, isUserData: true, json });
+  printResult(formatOf(options), { human, json });
   const hasSurplusCopies = source?.warnings?.some(({ kind }) => kind === 'copiesOfDeleted');
   if ((differing > 0 && !isConditional) || (options.move && source?.left !== 0) || hasSurplusCopies)
     process.exitCode = exitCodes.refused;
@@ -420,7 +421,8 @@ export function printRestore(
   notes: readonly string[] = [],
 ): void {
   const { difference, unreadable } = result;
-  const warning = unreadable === undefined ? '' : `Warning: compared with an empty tree. ${unreadable}\n`;
+  const warning =
+    unreadable === undefined ? '' : `Warning: compared with an empty tree. ${shown(unreadable)}\n`;
   const differences = warning + planLines(result, options.sourceName, options.canRecreate).join('\n');
   const json = { dryRun: options.dryRun === true, ...result };
   if (!('before' in result)) {
@@ -457,6 +459,6 @@ function undoLines({ before, beforeZxid, zxid, archived }: RestoreOutcome): read
   return [
     `Backup ${before} has the previous state up to zxid ${hexId(beforeZxid)}.`,
     'It lacks the writes between that zxid and the restore.',
-    `To undo the restore before the log is compacted: muster backup restore --before ${hexId(zxid)}`,
+    `To undo the restore before the log is compacted: ${muster()} backup restore --before ${hexId(zxid)}`,
   ];
 }

@@ -11,6 +11,7 @@ import {
 import type { Protection } from '#features/production/outage/incident/admit-hosts.ts';
 import { type CliFailure, toCliFailure, usageFailure } from '../shared/outcome.ts';
 import { type ConnectionOptions, connectionStore, selectConnection } from '../shared/select-connection.ts';
+import { cliMessage } from '../shared/wording.ts';
 
 interface Target {
   readonly sources: readonly string[];
@@ -30,7 +31,7 @@ export function selectTarget(
     return fail(
       usageFailure(
         `"${refusedSourceText(other)}" is not a server, such as ssh://HOST or docker://CONTAINER.`,
-        'For files, use `muster diagnose PATH` or `muster recover --from PATH`.',
+        cliMessage`For files, use \`muster diagnose PATH\` or \`muster recover --from PATH\`.`,
       ),
     );
   const stored = connectionStore().all();
@@ -56,7 +57,7 @@ export function selectTarget(
     return fail(
       usageFailure(
         `The connection "${name}" has no hosts.`,
-        'Name its servers, such as `muster recover ssh://zk-1 ssh://zk-2 ssh://zk-3`.',
+        cliMessage`Name its servers, such as \`muster recover ssh://zk-1 ssh://zk-2 ssh://zk-3\`.`,
       ),
     );
   return ok({

@@ -7,10 +7,11 @@ import type {
   RecoveryOperator,
 } from '#features/production/outage/incident/recovery-environment.ts';
 import type { DisplayText } from '#i18n/message.ts';
-import { printError, printLine, showStatus, withInstalledCommand } from '../shared/outcome.ts';
+import { printError, printLine, showStatus } from '../shared/outcome.ts';
 import { progressPrinter } from '../shared/progress-printer.ts';
 import { runtime } from '../shared/runtime.ts';
 import { paragraphs } from '../shared/service-text.ts';
+import { shown } from '../shared/wording.ts';
 import { fitTerminal } from '../shared/wrap.ts';
 import { choiceNotes, choiceTable } from './choice-text.ts';
 
@@ -22,12 +23,12 @@ function causeTexts({ diagnosis }: Proposal): readonly string[] {
     ({ state, cause, consequenceOf }, _, [first]) =>
       state === 'active' && consequenceOf === null && (cause !== 'serverDown' || cause === first?.cause),
   );
-  const titles = [...new Set(causes.map(({ title }) => String(title)))].slice(0, causesListedMax);
+  const titles = [...new Set(causes.map(({ title }) => shown(title)))].slice(0, causesListedMax);
   return titles.map((title) => {
-    const [first, ...others] = causes.filter((it) => String(it.title) === title);
+    const [first, ...others] = causes.filter((it) => shown(it.title) === title);
     const names = others.flatMap(({ server }) => server ?? []);
-    const rest = names.length === 0 ? '' : ` The same applies to ${names.join(', ')}.`;
-    return `${first?.what}${rest}`;
+    const rest = names.length === 0 ? '' : ` The same applies to ${names.map(shown).join(', ')}.`;
+    return `${shown(first?.what)}${rest}`;
   });
 }
 
@@ -57,12 +58,12 @@ export class TerminalOperator implements RecoveryOperator {
   }
 
   showProgress(text: DisplayText): void {
-    this.#printProgress(String(text));
+    this.#printProgress(shown(text));
   }
 
   report(text: DisplayText): void {
     this.hasPrinted = true;
-    this.#print(fitTerminal(withInstalledCommand(String(text)), process.stdout));
+    this.#print(fitTerminal(shown(text), process.stdout));
   }
 
   show(proposal: Proposal): void {
@@ -89,7 +90,7 @@ export class TerminalOperator implements RecoveryOperator {
       ...causes.filter(isNew).map((line) => `Cause: ${line}`),
       ...[...facts, ...notes]
         .filter((it) => !isOmitted(it))
-        .map(String)
+        .map(shown)
         .filter(isNew),
     ];
     [this.#unshown, this.#unshownCheck] = [null, ''];
@@ -98,7 +99,7 @@ export class TerminalOperator implements RecoveryOperator {
 
   /** The phases are listed only once it is known that they can run. */
   takePhases(): string {
-    const lines = this.#unlisted.map(({ text }, index) => `  ${index + 1}. ${text}`);
+    const lines = this.#unlisted.map(({ text }, index) => `  ${index + 1}. ${shown(text)}`);
     this.#unlisted = [];
     return lines.join('\n');
   }
@@ -124,7 +125,8 @@ export class TerminalOperator implements RecoveryOperator {
     // Without questions, each phase is printed as it begins.
     this.#printBlocks(this.takeUnshown(), this.isAutomatic ? '' : listed);
     const number = `Phase ${phases.findIndex((it) => it.name === name) + 1}/${phases.length}: `;
-    if (this.proposal !== null || !this.isAutomatic) this.report(`${this.proposal ? number : ''}${text}`);
+    if (this.proposal !== null || !this.isAutomatic)
+      this.report(`${this.proposal ? number : ''}${shown(text)}`);
     for (;;) {
       const answer = this.isAutomatic
         ? 'y'
@@ -135,7 +137,7 @@ export class TerminalOperator implements RecoveryOperator {
   }
 
   async allow(question: DisplayText): Promise<boolean> {
-    return this.isAutomatic || /^(?:y|yes)$/.test((await this.#ask(`${question} [y/N] `)) ?? '');
+    return this.isAutomatic || /^(?:y|yes)$/.test((await this.#ask(`${shown(question)} [y/N] `)) ?? '');
   }
 
   async acceptLoss(
@@ -155,7 +157,7 @@ export class TerminalOperator implements RecoveryOperator {
   async request(texts: readonly DisplayText[]): Promise<boolean> {
     if (this.#canAsk) this.#printBlocks(this.takeUnshown());
     const answer = await this.#ask(
-      `${fitTerminal(texts.map(String).join('\n'), process.stdout)}\nPress Enter when this is done, or Ctrl-C to continue later. `,
+      `${fitTerminal(texts.map(shown).join('\n'), process.stdout)}\nPress Enter when this is done, or Ctrl-C to continue later. `,
     );
     return answer !== null && !answer.startsWith('n');
   }

@@ -4,10 +4,12 @@ import type { SingleWriteResult, UndoRule, WriteImpact } from '#api/tree/write-i
 import { lossText, sourceText } from '#api/tree/write-preview.ts';
 import { shellQuote } from '#base/command-text.ts';
 import { fail, ok, type Result } from '#base/result.ts';
+import type { DisplayText } from '#i18n/message.ts';
 import { bulkWriteMessages } from '#i18n/messages/bulk-write.en.ts';
 import type { TargetOptions } from './instance-connection.ts';
-import { type CliFailure, printError, withInstalledCommand } from './outcome.ts';
+import { type CliFailure, printError } from './outcome.ts';
 import { warningLines } from './tree-text.ts';
+import { cliMessage, shown } from './wording.ts';
 
 export interface UndoOptions extends TargetOptions {
   /** False with `--no-undo`. */
@@ -40,23 +42,23 @@ export function withVersionsOption(command: Command): Command {
 /** Where the data comes from and what is lost. `name` is that of the source file. */
 export function impactLines(impact: WriteImpact | undefined, name?: string): string[] {
   if (impact === undefined) return [];
-  return [sourceText(impact, name), lossText(impact)].flatMap((text) => (text === null ? [] : String(text)));
+  return [sourceText(impact, name), lossText(impact)].flatMap((text) => (text === null ? [] : shown(text)));
 }
 
 /** A warning says why an undo file is unavailable. */
 export function undoPreviewLines(impact: WriteImpact | undefined, options: UndoOptions): string[] {
   if (options.undo === false) return [];
-  if (impact?.undo === 'off') return [String(bulkWriteMessages.undoOff)];
+  if (impact?.undo === 'off') return [shown(bulkWriteMessages.undoOff)];
   if (impact?.undo === 'unavailable') return ['Without that file, the write needs --no-undo.'];
-  return impact?.undo === 'on' ? [String(bulkWriteMessages.savesUndo)] : [];
+  return impact?.undo === 'on' ? [shown(bulkWriteMessages.savesUndo)] : [];
 }
 
 export function undoResultLines(id: string | undefined, options: UndoOptions): string[] {
-  return id === undefined ? [] : [withInstalledCommand(`To undo it: ${undoCommand(id, options)}`)];
+  return id === undefined ? [] : [`To undo it: ${shown(undoCommand(id, options))}`];
 }
 
-export function undoCommand(id: string, { connection = '' }: UndoOptions): string {
-  return `muster undo ${id} --connection ${shellQuote(connection)}`;
+export function undoCommand(id: string, { connection = '' }: UndoOptions): DisplayText {
+  return cliMessage`muster undo ${id} --connection ${shellQuote(connection)}`;
 }
 
 /** Runs a write. If it fails after it has changed something, the error names its undo. */
@@ -90,6 +92,6 @@ function withUndoAdvice(failure: CliFailure, options: UndoOptions): CliFailure {
   if (typeof id !== 'string') return failure;
   return {
     ...failure,
-    todo: `${failure.todo} To undo the completed writes, run \`${undoCommand(id, options)}\`.`,
+    todo: cliMessage`${failure.todo} To undo the completed writes, run \`${undoCommand(id, options)}\`.`,
   };
 }

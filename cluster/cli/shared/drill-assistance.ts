@@ -5,6 +5,7 @@ import { readInstances } from '#control/console-server/instance-file.ts';
 import { hostContext, instancesFolder, namedDataFolder } from '#control/console-server/state-folder.ts';
 import { type InstanceClient, runOnInstance } from './instance-client.ts';
 import { type CliFailure, printError } from './outcome.ts';
+import { shown } from './wording.ts';
 
 /** `inputs` are the command's paths and sources, and `shellFolders` its working directory and its default for --data. */
 export function concernsFolder(
@@ -33,7 +34,7 @@ export async function reportAssistance(inputs: readonly string[]): Promise<void>
     if (!concernsFolder(instance.dataFolder, inputs, shellFolders)) continue;
     const marked = await runOnInstance(instance, markAssisted);
     // A drill that has stopped responding must not keep anyone from diagnosing a real outage.
-    if (!marked.ok) printError(`The drill was not marked as assisted: ${marked.error.what}`);
+    if (!marked.ok) printError(`The drill was not marked as assisted: ${shown(marked.error.what)}`);
   }
 }
 

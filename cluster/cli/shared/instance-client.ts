@@ -15,6 +15,7 @@ import {
   withdrawInstance,
 } from '#control/console-server/instance-file.ts';
 import { hostContext, instancesFolder, namedDataFolder } from '#control/console-server/state-folder.ts';
+import { restoreMessages } from '#i18n/envelope.ts';
 import {
   type CliFailure,
   exitCodes,
@@ -24,6 +25,7 @@ import {
   toCliFailure,
   usageFailure,
 } from './outcome.ts';
+import { cliMessage, muster } from './wording.ts';
 
 /** Generous for a loopback connection, because the machine may be heavily loaded. */
 const connectTimeoutMs = 10_000;
@@ -42,7 +44,7 @@ export function withInstanceOptions(command: Command): Command {
 export function withPracticeOptions(command: Command): Command {
   const refuse = () => {
     throw new InvalidArgumentError(
-      'Muster injects and explains failures only in its own ensemble, never in a remote cluster. Start one with `muster up`.',
+      `Muster injects and explains failures only in its own ensemble, never in a remote cluster. Start one with \`${muster()} up\`.`,
     );
   };
   return withInstanceOptions(command).addOption(
@@ -92,7 +94,7 @@ export async function runOnInstance<Value>(
   action: (client: InstanceClient) => Promise<Result<Value, CliFailure>>,
 ): Promise<Result<Value, CliFailure>> {
   const { url, token } = instance;
-  const connected = await connectConsole({ url, token, connectTimeoutMs });
+  const connected = await connectConsole({ url, token, connectTimeoutMs, revive: restoreMessages });
   if (!connected.ok) {
     if (connected.error.kind === 'gone') withdrawInstance(instancesFolder(hostContext()), instance);
     return fail(connectionFailure(instance, connected.error.why));
@@ -130,7 +132,9 @@ function isTransportable(input: unknown): boolean {
 async function validateInput(name: CommandName, input: unknown): Promise<CliFailure | null> {
   const { parseInput } = await import('#api/commands.ts');
   const checked = parseInput(name, input);
-  return checked.ok ? null : usageFailure(`Invalid input: ${checked.error}.`, 'Add --help for the usage.');
+  return checked.ok
+    ? null
+    : usageFailure(cliMessage`Invalid input: ${checked.error}.`, 'Add --help for the usage.');
 }
 
 export function selectionFailure(failure: ChooseFailure): CliFailure {
@@ -141,7 +145,7 @@ export function selectionFailure(failure: ChooseFailure): CliFailure {
         code: 'noInstance',
         what: `No instance is running${failure.dataFolder === null ? '' : ` on ${failure.dataFolder}`}.`,
         meaning: '',
-        todo: 'Start one with `muster up` in another terminal.',
+        todo: cliMessage`Start one with \`muster up\` in another terminal.`,
         facts: { dataFolder: failure.dataFolder },
       };
     case 'several':
@@ -164,7 +168,7 @@ function connectionFailure(instance: Instance, reason: string): CliFailure {
     code: 'noInstance',
     what: `The instance on ${instance.dataFolder} is not responding at ${instance.url}: ${reason}.`,
     meaning: 'It may have crashed or hung.',
-    todo: `Check whether process ${instance.pid} is running; if not, run \`muster up\`.`,
+    todo: cliMessage`Check whether process ${instance.pid} is running; if not, run \`muster up\`.`,
     facts: { pid: instance.pid, url: instance.url },
   };
 }

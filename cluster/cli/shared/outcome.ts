@@ -3,9 +3,9 @@
 import type { ApiError } from '#api/errors.ts';
 import { isLoginProblem } from '#api/remote/session-problem.ts';
 import type { TreeWarning } from '#api/tree/tree-warnings.ts';
-import { escapeControls, withCommand } from '#base/command-text.ts';
-import { musterCommand } from '#control/console-server/invocation.ts';
+import { escapeControls } from '#base/command-text.ts';
 import type { DisplayText } from '#i18n/message.ts';
+import { shown } from './wording.ts';
 import { fitTerminal } from './wrap.ts';
 
 /** Documented in `muster --help`. */
@@ -79,9 +79,9 @@ export function clearWarnings(): void {
 /** Warns that the command has read files that lack transactions, adds `warnings` to its JSON and sets the exit code. */
 export function markIncomplete(warnings: readonly TreeWarning[]): void {
   for (const warning of warnings) {
-    if (treeWarnings.some(({ text }) => String(text) === String(warning.text))) continue;
+    if (treeWarnings.some(({ text }) => shown(text) === shown(warning.text))) continue;
     treeWarnings.push(warning);
-    printError(fitTerminal(`Warning: ${warning.text}`, process.stderr));
+    printError(fitTerminal(`Warning: ${shown(warning.text)}`, process.stderr));
     process.exitCode = exitCodes.refused;
   }
 }
@@ -107,15 +107,10 @@ export function printResult(
   result: {
     readonly human: string;
     readonly json: Readonly<Record<string, unknown>>;
-    /** `human` contains znode names or values, in which nothing may be rewritten. */
-    readonly isUserData?: true;
   },
 ): void {
   if (format === 'json') printJson({ ok: true, ...result.json });
-  else if (result.human !== '') {
-    const text = fitTerminal(result.human, process.stdout);
-    printLine(result.isUserData ? text : withInstalledCommand(text));
-  }
+  else if (result.human !== '') printLine(fitTerminal(result.human, process.stdout));
 }
 
 /** Prints a failure to standard error, and as JSON to standard output if requested. Sets the exit code. */
@@ -123,7 +118,7 @@ export function reportFailure(failure: CliFailure, format: Format): void {
   const { exit, ...error } = failure;
   if (format === 'json') printJson({ ok: false, error });
   const text = `muster: ${failureLines(error).join('\n')}`;
-  printError(withInstalledCommand(fitTerminal(text, process.stderr)));
+  printError(fitTerminal(text, process.stderr));
   process.exitCode = exit;
 }
 
@@ -135,13 +130,8 @@ export function failureLines({
   meaning,
   todo,
 }: Pick<CliFailure, 'what' | 'meaning' | 'todo'>): readonly string[] {
-  const details = [meaning, todo].map(String).filter((line) => line !== '' && line !== usageMeaning);
-  return [String(what), ...details.map((line) => `  ${line}`)];
-}
-
-/** Rewrites the `muster …` commands in a message so that they can be pasted into the user's shell. */
-export function withInstalledCommand(text: string): string {
-  return withCommand(text, musterCommand());
+  const details = [meaning, todo].map(shown).filter((line) => line !== '' && line !== usageMeaning);
+  return [shown(what), ...details.map((line) => `  ${line}`)];
 }
 
 let printedAtMs = 0;

@@ -1,6 +1,7 @@
 /** Shows the progress of a long command on standard error. */
 import type { DisplayText } from '#i18n/message.ts';
 import { printError, showStatus, silenceMs } from './outcome.ts';
+import { shown } from './wording.ts';
 
 const silenceMsMax = 15_000;
 const repeatPeriodMs = 60_000;
@@ -23,7 +24,7 @@ export function progressPrinter(): (text: DisplayText) => void {
     printError(latest);
   }
   return (text) => {
-    latest = String(text);
+    latest = shown(text);
     showStatus(latest);
     if (process.stderr.isTTY || isWaiting) return;
     isWaiting = true;

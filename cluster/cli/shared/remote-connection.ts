@@ -11,15 +11,9 @@ import { openRemote } from '#features/production/remote/remote-instance.ts';
 import { readSecrets } from './connection-secrets.ts';
 import { type InstanceClient, runOnInstance } from './instance-client.ts';
 import { instanceContext } from './instance-context.ts';
-import {
-  type CliFailure,
-  exitCodes,
-  markStale,
-  printError,
-  toCliFailure,
-  withInstalledCommand,
-} from './outcome.ts';
+import { type CliFailure, exitCodes, markStale, printError, toCliFailure } from './outcome.ts';
 import { type ConnectionOptions, selectConnection } from './select-connection.ts';
+import { muster } from './wording.ts';
 
 export interface ConnectionUse {
   /** The action modifies the cluster, so a read-only connection requires `--allow-writes`. */
@@ -97,11 +91,7 @@ async function runOnConnection(
 function failIfUnavailable({ health, findings }: RemoteStatus, name: string): void {
   const hasLoss = health.dataLoss?.isRestore === false;
   if (hasLoss)
-    printError(
-      withInstalledCommand(
-        `To accept the loss of data, run \`muster connect ${shellQuote(name)} --accept-loss\`.`,
-      ),
-    );
+    printError(`To accept the loss of data, run \`${muster()} connect ${shellQuote(name)} --accept-loss\`.`);
   if (isOutage(health.level)) process.exitCode = exitCodes.cannotServe;
   else if (hasLoss || findings.some(({ kind }) => kind === 'noSession'))
     process.exitCode ||= exitCodes.refused;

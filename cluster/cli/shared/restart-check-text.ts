@@ -2,6 +2,7 @@
 import type { CheckedServer, RestartCheck } from '#api/outage/restart-check.ts';
 import { escapeControls } from '#base/command-text.ts';
 import type { DisplayText } from '#i18n/message.ts';
+import { shown } from './wording.ts';
 
 export const verdictText = ({ safe }: CheckedServer): string => `safe to restart: ${safe}`;
 
@@ -13,7 +14,7 @@ function grouped(
   const namesBySentence = new Map<string, string[]>();
   for (const server of servers)
     for (const text of textsOf(server)) {
-      const sentence = String(text);
+      const sentence = shown(text);
       namesBySentence.set(sentence, [...(namesBySentence.get(sentence) ?? []), escapeControls(server.name)]);
     }
   const lines = new Map<string, string>();
@@ -37,7 +38,7 @@ export const findingsText = (check: RestartCheck, { areAccepted } = { areAccepte
 export function risksText({ risks, servers }: RestartCheck): string {
   const lines = risks.map(({ member, what }) => {
     const name = servers.find(({ id }) => id === member)?.name ?? `Server ${member}`;
-    return `  * ${member === null ? '' : `${name}: `}${what}`;
+    return `  * ${member === null ? '' : `${name}: `}${shown(what)}`;
   });
   return lines.length === 0 ? '' : ['Risks, most urgent first:', ...lines].join('\n');
 }

@@ -7,6 +7,7 @@ import { ConnectionStore } from '#features/production/connections/connection-sto
 import { defaultSettings } from '#features/production/connections/connection-target.ts';
 import { pastedPasswordError } from '#features/production/connections/pasted-passwords.ts';
 import { type CliFailure, exitCodes, printError, toCliFailure, usageFailure } from './outcome.ts';
+import { cliMessage, shown } from './wording.ts';
 
 export interface ConnectionOptions {
   readonly connection?: string;
@@ -26,13 +27,13 @@ export function selectConnection(
   // A mistyped name must not be contacted as a host.
   const isConnectString = name.includes(':');
   if (!found.ok && !isConnectString) return fail(toCliFailure(found.error));
-  if (!found.ok) printError(`${found.error.what} Connecting without saved settings.`);
+  if (!found.ok) printError(`${shown(found.error.what)} Connecting without saved settings.`);
   const saved = found.ok ? found.value : undefined;
   if (saved === undefined && !isConnectString)
     return fail(
       usageFailure(
         `There is no saved connection named "${name}".`,
-        'List the saved connections with `muster connect`, or specify HOST:PORT.',
+        cliMessage`List the saved connections with \`muster connect\`, or specify HOST:PORT.`,
       ),
     );
   if (allowWrites !== undefined && allowWrites !== name)

@@ -5,6 +5,7 @@ import { hexId } from '#base/ids.ts';
 import { sizeText } from '#base/size-text.ts';
 import { countText } from './count-text.ts';
 import { fitTable, table } from './table.ts';
+import { shown } from './wording.ts';
 
 export function serverScanText({ members }: RecoveryScan, advice: string | null): string {
   const rows = members.map(({ member, directory, runs }) => [
@@ -50,13 +51,14 @@ function serverCells({ myid, currentEpoch, acceptedEpoch, lastZxid, state }: Ser
 }
 
 export function problemLines(directory: ScannedDirectory): readonly string[] {
-  if (directory.kind === 'unreadable') return [`${directory.error.what}. ${directory.error.todo}`];
+  if (directory.kind === 'unreadable')
+    return [`${shown(directory.error.what)}. ${shown(directory.error.todo)}`];
   if (directory.kind !== 'server') return [];
   return [
     ...directory.damage.map(
-      ({ file, offset, what }) => `${file}${offset === null ? '' : ` at byte ${offset}`}: ${what}`,
+      ({ file, offset, what }) => `${file}${offset === null ? '' : ` at byte ${offset}`}: ${shown(what)}`,
     ),
-    ...(directory.warnings ?? []).map((warning) => `Warning: ${warning}.`),
+    ...(directory.warnings ?? []).map((warning) => `Warning: ${shown(warning)}.`),
   ];
 }
 

@@ -2,10 +2,11 @@
 import type { ServiceReport } from '#api/outage/service-report.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { table } from './table.ts';
+import { shown } from './wording.ts';
 
 export interface NextCommand {
   readonly heading: string;
-  readonly command: string;
+  readonly command: DisplayText;
 }
 
 export const indentedTable = (rows: readonly (readonly DisplayText[])[]): string =>
@@ -25,10 +26,10 @@ export function serviceText(
 ): string {
   const { state, changes, servers } = report;
   const text = paragraphs([
-    `${state} ${changes}`,
+    `${shown(state)} ${shown(changes)}`,
     indentedTable(servers.map(({ name, role, result = '' }) => [name, role, result])),
     copiesTable(report),
     ...details,
   ]);
-  return next === null ? text : `${text}\n${next.heading}\n  ${next.command}`;
+  return next === null ? text : `${text}\n${next.heading}\n  ${shown(next.command)}`;
 }

@@ -17,6 +17,7 @@ import {
   usageFailure,
 } from './outcome.ts';
 import { runtime } from './runtime.ts';
+import { cliMessage } from './wording.ts';
 
 export interface Output {
   /** What the user knows it as. */
@@ -46,7 +47,7 @@ function streamFailure(what: string, failure: unknown): CliFailure {
   return {
     exit: exitCodes.refused,
     code: 'operationFailed',
-    what: `${what}: ${errorText(failure)}.`,
+    what: cliMessage`${what}: ${errorText(failure)}.`,
     meaning: '',
     todo,
     facts: {},

@@ -1,11 +1,12 @@
 /** Formats text tables. The first row is the header. */
 
 import type { DisplayText } from '#i18n/message.ts';
+import { shown } from './wording.ts';
 import { columnsOf, displayWidth } from './wrap.ts';
 
 /** Aligns by display width, in which a CJK character takes two columns. */
 export function table(cells: readonly (readonly DisplayText[])[]): string {
-  const rows = cells.map((row) => row.map(String));
+  const rows = cells.map((row) => row.map(shown));
   const widths = (rows[0] ?? []).map((_, column) =>
     Math.max(...rows.map((row) => displayWidth(row[column] ?? ''))),
   );

@@ -4,6 +4,7 @@ import type { Deletion } from '#api/tree/tree-operations.ts';
 import type { UnreadableZnodes } from '#api/tree/tree-unreadable.ts';
 import type { TreeWarning } from '#api/tree/tree-warnings.ts';
 import { exitCodes } from './outcome.ts';
+import { shown } from './wording.ts';
 
 /** JSON output lists more paths. */
 const maxListedPaths = 20;
@@ -45,7 +46,7 @@ export function failIfUnreadable(unreadable: UnreadableZnodes | undefined): void
 }
 
 export function warningLines(warnings: readonly Pick<TreeWarning, 'text'>[] = []): string[] {
-  return warnings.map(({ text }) => `Warning: ${text}`);
+  return warnings.map(({ text }) => `Warning: ${shown(text)}`);
 }
 
 /** Sets the exit code if a part of the source did not reach the destination. */

@@ -32,9 +32,9 @@ it('counts CJK characters as two columns', () => {
   expect(fitTerminal('配置  数据库 连接池 超时', { columns: 20 })).toBe('配置  数据库 连接池\n      超时');
 });
 
-it('keeps the start of a command on one line', () => {
+it('keeps a command on one line', () => {
   expect(fitTerminal('To elect one: muster campaign 1', { columns: 22 })).toBe(
-    'To elect\none: muster campaign 1',
+    'To elect one:\nmuster campaign 1',
   );
 });
 

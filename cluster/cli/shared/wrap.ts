@@ -1,5 +1,8 @@
 /** Measures text and wraps it to the terminal width. */
 
+import { escapePattern } from '#base/escape-pattern.ts';
+import { muster } from './wording.ts';
+
 // These packages load Unicode tables, which takes about 15 ms, and most output needs neither. The bundler turns
 // `require` into a synchronous import on first use.
 const loadStringWidth = (): typeof import('string-width') => require('string-width');
@@ -34,11 +37,12 @@ export function fitTerminal(text: string, stream: TerminalSize): string {
   if (width === undefined) return text;
   return text
     .split('\n')
-    .map((line) => (commandLine.test(line) ? line : wrapLine(line, { width, hang: hangOf(line, width) })))
+    .map((line) => (isCommandLine(line) ? line : wrapLine(line, { width, hang: hangOf(line, width) })))
     .join('\n');
 }
 
-const commandLine = /^ +muster /;
+const isCommandLine = (line: string): boolean =>
+  line.startsWith(' ') && line.trimStart().startsWith(`${muster()} `);
 
 /** Indentation, followed by a list marker or the first table column. */
 const hangingPrefix = /^ *(?:(?:\*|\d+\.) |\S+(?: \S+)? {2,})?/;
@@ -69,8 +73,16 @@ export function wrap(text: string, { width, hang = 0 }: WrapOptions): string {
 
 /** Stands in for a space that must not be trimmed or broken. ZooKeeper forbids this character in paths. */
 const fixedSpace = '\ue000';
-/** `withInstalledCommand` only recognizes a command whose start is on one line. */
-const unbreakable = /^ +|(?:[:,;] |`)muster /g;
+
+/** Applies a function that wraps text. Indentation and Muster's commands stay on one line, so that they can be copied. */
+export function keepingCommands(text: string, wrapText: (text: string) => string): string {
+  const command = `${escapePattern(muster())} `;
+  const unbreakable = new RegExp(`^ +|\`${command}[^\`\n]*\`|(?<=^|: |  )${command}.*`, 'g');
+  return wrapText(text.replace(unbreakable, (part) => part.replaceAll(' ', fixedSpace))).replaceAll(
+    fixedSpace,
+    ' ',
+  );
+}
 
 function wrapLine(line: string, { width, hang }: Required<WrapOptions>): string {
   // wrap-ansi normalizes Unicode, which would alter a decomposed znode name.
@@ -79,9 +91,6 @@ function wrapLine(line: string, { width, hang }: Required<WrapOptions>): string 
   if (line.length * (isPrintableAscii(line) ? 1 : 2) <= width) return line;
   const prefix = line.slice(0, hang);
   const indent = displayWidth(prefix);
-  const body = line.slice(hang).replace(unbreakable, (text) => text.replaceAll(' ', fixedSpace));
-  const wrapped = loadWrapAnsi()
-    .default(body, width - indent)
-    .replaceAll(fixedSpace, ' ');
+  const wrapped = keepingCommands(line.slice(hang), (body) => loadWrapAnsi().default(body, width - indent));
   return prefix + wrapped.replaceAll('\n', `\n${' '.repeat(indent)}`);
 }

@@ -20,6 +20,7 @@ import type { TargetClient } from '../shared/instance-connection.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from '../shared/outcome.ts';
 import { finishTreeJob, type TreeOptions, withTree, withTreeOptions } from '../shared/tree-job.ts';
 import { failIfIncomplete, truncatedList, unreadableLines, warningLines } from '../shared/tree-text.ts';
+import { muster } from '../shared/wording.ts';
 
 interface SourceOptions extends TreeOptions, FileOptions {
   readonly fromConnection?: string;
@@ -37,7 +38,7 @@ export function addCopyCommands(program: Command): void {
     .option('--from-connection <name>', sourceHelp)
     .addHelpText(
       'after',
-      '\nExample:\n  $ muster cp /config /config --from-connection prod --connection staging',
+      `\nExample:\n  $ ${muster()} cp /config /config --from-connection prod --connection staging`,
     )
     .action((from: string, to: string, options: MergeOptions & SourceOptions) =>
       copy({ from, to, move: false }, options),
@@ -46,26 +47,26 @@ export function addCopyCommands(program: Command): void {
     .description('copy a subtree, verify the copy, then delete the source')
     .argument('<from>', 'source path')
     .argument('<to>', 'destination path')
-    .addHelpText('after', '\nExample:\n  $ muster mv /jobs /archive/jobs --dry-run')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} mv /jobs /archive/jobs --dry-run`)
     .action((from: string, to: string, options: MergeOptions) => copy({ from, to, move: true }, options));
   withFileOptions(withTreeOptions(program.command('diff')), { conflicts: ['fromConnection'] })
     .description('compare the data and ACLs of two subtrees; the exit code is 1 if they differ')
     .argument('<from>', 'source path')
     .argument('[to]', 'destination path (default: the same znode, allowing for chroots)')
     .option('--from-connection <name>', sourceHelp)
-    .addHelpText('after', diffHelp)
+    .addHelpText('after', diffHelp())
     .action(diff);
 }
 
-const diffHelp = `
+const diffHelp = () => `
 With --dir, the source is read from those files, at the point that --before or --up-to selects. The
 destination is the cluster that --connection or --data names, a second --dir, or else the last state
 of the same files. Paths in files are absolute, and those of a connection are relative to its chroot.
 
 Examples:
-  $ muster diff /config /config --from-connection prod --connection staging
-  $ muster diff /config --dir zk1 --before 2026-03-01T14:05Z
-  $ muster diff / --dir zk1 --dir zk2`;
+  $ ${muster()} diff /config /config --from-connection prod --connection staging
+  $ ${muster()} diff /config --dir zk1 --before 2026-03-01T14:05Z
+  $ ${muster()} diff / --dir zk1 --dir zk2`;
 
 function copy(
   { from, to, move }: { readonly from: string; readonly to: string; readonly move: boolean },
@@ -199,7 +200,7 @@ function printDifference(difference: TreeDifference, options: SourceOptions): vo
     ...unreadableLines(unreadable),
     ...warningLines(warnings),
   ].join('\n');
-  printResult(formatOf(options), { human, isUserData: true, json: { difference } });
+  printResult(formatOf(options), { human, json: { difference } });
   if (added + changed + removed + kept > 0) process.exitCode = exitCodes.refused;
   failIfIncomplete(difference);
 }

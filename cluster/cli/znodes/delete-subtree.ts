@@ -23,6 +23,7 @@ import type { TargetClient } from '../shared/instance-connection.ts';
 import { type CliFailure, exitCodes, formatOf, printResult } from '../shared/outcome.ts';
 import { finishTreeJob } from '../shared/tree-job.ts';
 import { deletionLines, truncatedList, unreadableLines, warningLines } from '../shared/tree-text.ts';
+import { muster } from '../shared/wording.ts';
 
 export interface DeleteSubtreeOptions extends UndoOptions {
   readonly confirm?: string;
@@ -97,7 +98,6 @@ async function apply(
   const outcome = finished.value;
   printResult(formatOf(options), {
     human: [resultText(outcome, outcome.backup), ...undoResultLines(outcome.undo, options)].join('\n'),
-    isUserData: true,
     json: { dryRun: false, path: paths[0], roots: paths, ...outcome },
   });
   if (outcome.left > 0) process.exitCode = exitCodes.refused;
@@ -129,7 +129,6 @@ async function preview(
   const id = planId(client, paths, { seen: scan.value.zxid, notSaved: notSavedCount(scan.value) });
   printResult(formatOf(options), {
     human: previewText(scan.value, id, options),
-    isUserData: true,
     json: { dryRun: true, id, path: paths[0], roots: paths, ...scan.value },
   });
   return ok(null);
@@ -178,7 +177,7 @@ const tooManyPaths = ({ length }: readonly string[]) =>
   refusal(
     'invalidInput',
     `One command deletes at most ${rootsMax} paths, but ${length} were given. Nothing was deleted.`,
-    `Name their parent with -r, or pass them in groups, as with \`xargs -n ${rootsMax} muster rm\`.`,
+    `Name their parent with -r, or pass them in groups, as with \`xargs -n ${rootsMax} ${muster()} rm\`.`,
   );
 
 function refusal(code: string, what: string, todo: string): Result<never, CliFailure> {

@@ -32,6 +32,7 @@ import {
   withTreeOptions,
 } from '../shared/tree-job.ts';
 import { unreadableLines, warningLines } from '../shared/tree-text.ts';
+import { muster } from '../shared/wording.ts';
 
 interface FindOptions extends TreeOptions, FileOptions {
   readonly since?: number;
@@ -48,21 +49,21 @@ interface FindOptions extends TreeOptions, FileOptions {
 type Matches = Pick<TreeOperationView, 'found' | 'hits'>;
 type SearchOutcome = Extract<TreeOperationOutcome, { readonly kind: 'search' }>;
 
-const deletionsNote =
-  'Deletions and ACL changes appear only in a transaction log: use `muster log`, with --dir for the files of a remote server.';
+const deletionsNote = () =>
+  `Deletions and ACL changes appear only in a transaction log: use \`${muster()} log\`, with --dir for the files of a remote server.`;
 
-const help = `
+const help = () => `
 A percent-encoded name matches as stored and decoded, and is printed as stored.
 --since and --older-than compare the mtime, which a change of children does not affect. --since lists the
 newest first.
-${deletionsNote}
+${deletionsNote()}
 Exit code 1 if a part of the tree could not be read, or if more than ${hitsListedMax} znodes match.
 
 Examples:
-  $ muster find / --since 5m
-  $ muster find /locks --older-than 7d
-  $ muster find /config db-old --in value --connection staging
-  $ muster find / --type ephemeral --dir zk1.tar.gz`;
+  $ ${muster()} find / --since 5m
+  $ ${muster()} find /locks --older-than 7d
+  $ ${muster()} find /config db-old --in value --connection staging
+  $ ${muster()} find / --type ephemeral --dir zk1.tar.gz`;
 
 export function addFindCommand(program: Command): void {
   withFileOptions(withTreeOptions(program.command('find')), { hasPast: true })
@@ -94,7 +95,7 @@ export function addFindCommand(program: Command): void {
     )
     .option('--owner <session>', 'only the ephemeral znodes of this session', parseSession)
     .option('--backup <backup>', 'search this backup instead of the live tree')
-    .addHelpText('after', help)
+    .addHelpText('after', help())
     .action(find);
 }
 
@@ -174,7 +175,6 @@ function printMatches(
   );
   printResult(formatOf(options), {
     human: lines.join('\n'),
-    isUserData: true,
     json: { ...outcome, found, znodes },
   });
   const omissions = [
@@ -190,7 +190,7 @@ function printMatches(
   const notes = [
     ...(found === 0 ? ['No znodes match.'] : []),
     ...omissions,
-    ...(isByTime ? [deletionsNote] : []),
+    ...(isByTime ? [deletionsNote()] : []),
   ];
   if (notes.length > 0 && !options.json) printError(notes.join('\n'));
 }

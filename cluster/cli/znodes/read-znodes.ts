@@ -12,6 +12,7 @@ import type { InstanceClient } from '../shared/instance-client.ts';
 import { type TargetOptions, withTarget, withTargetOptions } from '../shared/instance-connection.ts';
 import { parseEncoding } from '../shared/option-values.ts';
 import { type CliFailure, exitCodes, formatOf, printLine, printResult } from '../shared/outcome.ts';
+import { muster } from '../shared/wording.ts';
 
 type ReadOptions = TargetOptions & FileOptions;
 type GetOptions = ReadOptions & { readonly encoding?: TextEncoding };
@@ -26,7 +27,7 @@ export function addReadCommands(program: Command): void {
     .argument('<path>', 'absolute path')
     .addHelpText(
       'after',
-      '\nExamples:\n  $ muster ls /\n  $ muster ls /brokers --dir zk1.tar.gz --before 0x10000002a',
+      `\nExamples:\n  $ ${muster()} ls /\n  $ ${muster()} ls /brokers --dir zk1.tar.gz --before 0x10000002a`,
     )
     .action(async (path: string, options: ReadOptions) => {
       await withSource(path, options, async (client) => {
@@ -34,7 +35,6 @@ export function addReadCommands(program: Command): void {
         if (!names.ok) return names;
         printResult(formatOf(options), {
           human: names.value.join('\n'),
-          isUserData: true,
           json: { path, total: names.value.length, children: names.value },
         });
         return ok(null);
@@ -48,7 +48,7 @@ export function addReadCommands(program: Command): void {
         .argParser(parseEncoding)
         .conflicts('json'),
     )
-    .addHelpText('after', '\nExample:\n  $ muster get /config > config.bin')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} get /config > config.bin`)
     .action(async (path: string, options: GetOptions) => {
       await withSource(path, options, async ({ send }) => {
         const value = await send('znode.get', { path });
@@ -58,7 +58,7 @@ export function addReadCommands(program: Command): void {
   withFileOptions(withTargetOptions(program.command('stat')))
     .description("print a znode's Stat")
     .argument('<path>', 'absolute path')
-    .addHelpText('after', '\nExample:\n  $ muster stat /config --json | jq .stat.version')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} stat /config --json | jq .stat.version`)
     .action(async (path: string, options: ReadOptions) => {
       await withSource(path, options, async ({ send }) => {
         const found = await send('znode.stat', { path });
@@ -71,13 +71,13 @@ export function addReadCommands(program: Command): void {
   withFileOptions(withTargetOptions(program.command('getacl')))
     .description("print a znode's ACL, one entry per line, in the form that setacl takes")
     .argument('<path>', 'absolute path')
-    .addHelpText('after', '\nExample:\n  $ muster getacl /config --connection staging')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} getacl /config --connection staging`)
     .action(async (path: string, options: ReadOptions) => {
       await withSource(path, options, async ({ send }) => {
         const found = await send('znode.acl', { path });
         if (!found.ok) return found;
         const human = found.value.acl.map(formatAclEntry).join('\n');
-        printResult(formatOf(options), { human, isUserData: true, json: found.value });
+        printResult(formatOf(options), { human, json: found.value });
         return ok(null);
       });
     });

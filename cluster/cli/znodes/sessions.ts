@@ -31,6 +31,7 @@ import {
 } from '../shared/instance-connection.ts';
 import { type CliFailure, formatOf, printResult } from '../shared/outcome.ts';
 import { table } from '../shared/table.ts';
+import { muster, shown } from '../shared/wording.ts';
 
 /** Longer than the time for which the responses of a remote server are reused. */
 const rateIntervalMs = { local: 1_000, remote: 5_500 };
@@ -40,24 +41,26 @@ export function addSessionCommands(program: Command): void {
   withTargetOptions(command.command('list'))
     .description('list sessions with their clients, timeouts and ephemeral znodes')
     .option('--rates', 'measure requests per second for a few seconds, and list the busiest first')
-    .addHelpText('after', '\nExample:\n  $ muster session list --rates --connection kafka')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} session list --rates --connection kafka`)
     .action(list);
   withTargetOptions(command.command('show'))
     .description('show the ephemeral znodes and watches of a session')
-    .argument('<session>', 'session id from `muster session list`', parseSession)
-    .addHelpText('after', '\nExample:\n  $ muster session show 0x100000004')
+    .argument('<session>', `session id from \`${muster()} session list\``, parseSession)
+    .addHelpText('after', `\nExample:\n  $ ${muster()} session show 0x100000004`)
     .action(show);
   withPracticeOptions(command.command('expire'))
     .description('expire a session and delete its ephemeral znodes')
-    .argument('<session>', 'session id from `muster session list`, an ephemeral znode or a lock', (text) =>
-      text.startsWith('/') ? text : parseSession(text),
+    .argument(
+      '<session>',
+      `session id from \`${muster()} session list\`, an ephemeral znode or a lock`,
+      (text) => (text.startsWith('/') ? text : parseSession(text)),
     )
-    .addHelpText('after', '\nExample:\n  $ muster session expire 0x100000004')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} session expire 0x100000004`)
     .action(expire);
   withTargetOptions(program.command('watches'))
     .description('list watched paths and their sessions')
     .argument('[text]', 'only paths that contain this text, and recursive watches on its ancestors', '')
-    .addHelpText('after', '\nExample:\n  $ muster watches /locks')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} watches /locks`)
     .action(listWatches);
 }
 
@@ -69,7 +72,6 @@ async function list(options: TargetOptions & { readonly rates?: true }): Promise
     if (!response.ok) return response;
     printResult(formatOf(options), {
       human: describeList(response.value),
-      isUserData: true,
       json: { ...response.value },
     });
     return ok(null);
@@ -104,7 +106,6 @@ async function show(session: string, options: TargetOptions): Promise<void> {
       human:
         describeSession(session, response.value) +
         (response.value.session === null ? '' : await watchLimits(client)),
-      isUserData: true,
       json: { ...response.value },
     });
     return ok(null);
@@ -153,7 +154,6 @@ async function listWatches(text: string, options: TargetOptions): Promise<void> 
     if (!response.ok) return response;
     printResult(formatOf(options), {
       human: describeWatches(response.value) + (await watchLimits(client)),
-      isUserData: true,
       json: { ...response.value },
     });
     return ok(null);
@@ -163,7 +163,7 @@ async function listWatches(text: string, options: TargetOptions): Promise<void> 
 async function watchLimits({ send, connection }: TargetClient): Promise<string> {
   const view = connection === null ? await send('ensemble.read', {}) : ok({ engine: 'zookeeper' } as const);
   const reason = view.ok ? unavailableReason(view.value.engine, 'watchDetails') : null;
-  return reason === null ? '' : `\n\n${reason}`;
+  return reason === null ? '' : `\n\n${shown(reason)}`;
 }
 
 function describeList({ sessions, total, member, leads }: SessionList): string {
@@ -205,7 +205,10 @@ function describeSession(id: string, { session, ephemerals, watches, watchError 
       'Watches',
       watches.map(({ path, kinds }) => (kinds.length === 0 ? path : `${path} (${kinds.join(', ')})`)),
     ),
-    ...section('Watches could not be listed', watchError ? [`${watchError.what} ${watchError.todo}`] : []),
+    ...section(
+      'Watches could not be listed',
+      watchError ? [`${shown(watchError.what)} ${shown(watchError.todo)}`] : [],
+    ),
   ].join('\n');
 }
 
@@ -228,7 +231,7 @@ function describeWatches({ paths, more, errors = [] }: WatchList): string {
     ...(more ? ['', 'More paths exist. Specify part of a path to filter them.'] : []),
     ...section(
       'The watches of some members are not listed',
-      errors.map(({ what, todo }) => `${what} ${todo}`),
+      errors.map(({ what, todo }) => `${shown(what)} ${shown(todo)}`),
     ),
   ].join('\n');
 }

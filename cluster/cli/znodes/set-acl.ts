@@ -28,6 +28,7 @@ import {
 } from '../shared/outcome.ts';
 import { finishTreeJob, type TreeOptions, withTree, withTreeOptions } from '../shared/tree-job.ts';
 import { failIfUnreadable, truncatedList, unreadableLines, warningLines } from '../shared/tree-text.ts';
+import { muster } from '../shared/wording.ts';
 
 interface AclOptions extends TreeOptions, UndoOptions {
   readonly recursive?: true;
@@ -67,7 +68,7 @@ export function addSetAclCommand(program: Command): void {
     )
     .addHelpText(
       'after',
-      '\nExample:\n  $ muster setacl -r /config world:anyone:r sasl:kafka:cdrwa --connection staging',
+      `\nExample:\n  $ ${muster()} setacl -r /config world:anyone:r sasl:kafka:cdrwa --connection staging`,
     )
     .action(setAcl);
 }
@@ -109,7 +110,6 @@ async function setAcl(path: string, acl: ZnodeAcl[], options: AclOptions): Promi
           const all = [...warnings, ...ofUndo.filter(({ kind }) => kind !== 'undoNeedsLogin')];
           printResult(format, {
             human: [`${path} has ACL version ${stat.aversion}.`, ...warningLines(warnings)].join('\n'),
-            isUserData: true,
             json: { path, stat, ...(all.length > 0 && { warnings: all }) },
           });
         },
@@ -121,7 +121,6 @@ async function setAcl(path: string, acl: ZnodeAcl[], options: AclOptions): Promi
     if (!outcome.ok) return outcome;
     printResult(format, {
       human: outcomeText(outcome.value, options),
-      isUserData: true,
       json: { dryRun, ...outcome.value },
     });
     if (outcome.value.failed > 0) process.exitCode = exitCodes.refused;

@@ -17,10 +17,12 @@ import {
   withVersionsOption,
 } from '../shared/bulk-write.ts';
 import type { TargetClient } from '../shared/instance-connection.ts';
-import { exitCodes, formatOf, printResult, withInstalledCommand } from '../shared/outcome.ts';
+import { exitCodes, formatOf, printResult } from '../shared/outcome.ts';
 import { selectConnection } from '../shared/select-connection.ts';
 import { table } from '../shared/table.ts';
 import { finishTreeJob, type TreeOptions, withTree, withTreeOptions } from '../shared/tree-job.ts';
+import { UsageError } from '../shared/usage-error.ts';
+import { cliMessage, muster, shown } from '../shared/wording.ts';
 
 interface Options extends TreeOptions, UndoOptions {
   readonly existing?: UndoRequest['existing'];
@@ -34,16 +36,16 @@ interface Options extends TreeOptions, UndoOptions {
 
 const planOptions = ['confirm', 'dryRun', 'keepVersions', 'existing', 'to', 'newAcl', 'requireUndo'] as const;
 
-const help = `
+const help = () => `
 A znode that another client has changed or deleted since is left as it is and listed, and so is the only
 copy of a moved or copied znode. The exit code is 0 only if everything is back, so it is 1 if the undo needs
---confirm. On a local ensemble, use \`muster backup restore\` instead.
+--confirm. On a local ensemble, use \`${muster()} backup restore\` instead.
 
 Examples:
-  $ muster undo --connection prod
-  $ muster undo 20260301-140500-3f9c --connection prod
-  $ muster undo 20260301-140500-3f9c --connection prod --to /recovered
-  $ muster undo 20260301-140500-3f9c --connection prod --allow-writes prod --confirm 3f9c0a12b7de`;
+  $ ${muster()} undo --connection prod
+  $ ${muster()} undo 20260301-140500-3f9c --connection prod
+  $ ${muster()} undo 20260301-140500-3f9c --connection prod --to /recovered
+  $ ${muster()} undo 20260301-140500-3f9c --connection prod --allow-writes prod --confirm 3f9c0a12b7de`;
 
 export function addUndoCommand(program: Command): void {
   withUndoOption(withVersionsOption(withTreeOptions(program.command('undo'), { writes: true })))
@@ -67,7 +69,7 @@ export function addUndoCommand(program: Command): void {
     .option('--dry-run', 'only preview the changes')
     .option('--confirm <plan>', 'apply the plan with this id')
     .addOption(new Option('--forget', 'delete the undo file instead').conflicts([...planOptions]))
-    .addHelpText('after', help)
+    .addHelpText('after', help())
     .action(undo);
 }
 
@@ -75,7 +77,9 @@ function undo(id: string | undefined, options: Options, command: Command): Promi
   const { keepVersions, existing, to, newAcl, confirm, dryRun, forget } = options;
   const choices = { keepVersions, existing, to, newAcl };
   if (options.connection === undefined)
-    command.error('undo needs --connection; on a local ensemble, use `muster backup restore`');
+    throw new UsageError(
+      cliMessage`Undo needs --connection; on a local ensemble, use \`muster backup restore\`.`,
+    );
   if (id === undefined) {
     if (([...planOptions, 'forget', 'allowWrites'] as const).some((name) => options[name] !== undefined))
       command.error('these options need the id of an undo file; omit them to list the files');
@@ -146,7 +150,7 @@ function printPreview(
   // A command that only reads gets a read-only connection, so the saved one tells whether writes need its name.
   const saved = selectConnection({ connection: options.connection ?? '' }, true);
   const words = [
-    undoCommand(id, options),
+    shown(undoCommand(id, options)),
     ...(saved.ok ? [] : [`--allow-writes ${shellQuote(connection?.name ?? '')}`]),
     ...(options.existing ? [`--existing ${options.existing}`] : []),
     ...(options.to ? [`--to ${shellQuote(options.to)}`] : []),
@@ -162,12 +166,11 @@ function printPreview(
   const next = plan.destroys
     ? [
         ...undoPreviewLines(plan.impact, options),
-        withInstalledCommand(`Nothing was changed. To apply the plan: ${words.join(' ')}`),
+        `Nothing was changed. To apply the plan: ${words.join(' ')}`,
       ]
     : [isPartial(plan) ? 'Nothing else can be put back.' : done];
   printResult(formatOf(options), {
     human: [...planLines(plan), ...adviceLines(plan, options), ...next].join('\n'),
-    isUserData: true,
     json: { dryRun: true, ...plan },
   });
   if (!options.dryRun && (plan.destroys || isPartial(plan))) process.exitCode = exitCodes.refused;
@@ -177,16 +180,16 @@ function printList(list: UndoList, options: Options): void {
   const rows = list.writes.map((write) => [
     write.id,
     sizeText(write.sizeBytes),
-    String(originText(write)),
-    String(subjectText(write)),
+    shown(originText(write)),
+    shown(subjectText(write)),
   ]);
   const lines = [
     rows.length === 0
       ? 'This computer has no undo file for this cluster.'
       : table([['id (UTC)', 'size', 'saved by', 'undoes'], ...rows]),
-    ...list.unreadable.map(({ file, problem }) => `${file}: ${problem}`),
+    ...list.unreadable.map(({ file, problem }) => `${file}: ${shown(problem)}`),
   ];
-  printResult(formatOf(options), { human: lines.join('\n'), isUserData: true, json: list });
+  printResult(formatOf(options), { human: lines.join('\n'), json: list });
 }
 
 function parseId(text: string): string {

@@ -25,6 +25,7 @@ import {
   withTree,
   withTreeOptions,
 } from '../shared/tree-job.ts';
+import { muster } from '../shared/wording.ts';
 import { usageText } from './usage-text.ts';
 
 interface UsageOptions extends TreeOptions, FileOptions {
@@ -34,14 +35,14 @@ interface UsageOptions extends TreeOptions, FileOptions {
   readonly maxPacket?: number;
 }
 
-const help = `
+const help = () => `
 A backup file, --dir and --connection need no running instance. Values are not fetched.
 Exit code 1 if a part of the tree could not be read. Sizes above the limit do not change it.
 
 Examples:
-  $ muster du
-  $ muster du /brokers --connection kafka --depth 1
-  $ muster du --dir /var/lib/zookeeper --max-packet 4194304 --json`;
+  $ ${muster()} du
+  $ ${muster()} du /brokers --connection kafka --depth 1
+  $ ${muster()} du --dir /var/lib/zookeeper --max-packet 4194304 --json`;
 
 export function addUsageCommand(program: Command): void {
   const limitHelp = `the jute.maxbuffer to compare with (default: the local ensemble's, or ${clientFrameBytesMax})`;
@@ -58,7 +59,7 @@ export function addUsageCommand(program: Command): void {
       integerParser({ min: 1 }),
     )
     .option('--max-packet <bytes>', limitHelp, integerParser({ min: 1 }))
-    .addHelpText('after', help)
+    .addHelpText('after', help())
     .action(measure);
 }
 
@@ -106,6 +107,6 @@ async function measureFiles(measurement: Measurement, options: UsageOptions): Pr
 }
 
 function printUsage(usage: TreeUsage, options: UsageOptions): void {
-  printResult(formatOf(options), { human: usageText(usage), isUserData: true, json: usage });
+  printResult(formatOf(options), { human: usageText(usage), json: usage });
   if (usage.unreadable.count > 0 || usage.warnings !== undefined) process.exitCode = exitCodes.refused;
 }

@@ -26,6 +26,7 @@ import {
   usageFailure,
 } from '../shared/outcome.ts';
 import { withTree, withTreeOptions } from '../shared/tree-job.ts';
+import { cliMessage, muster } from '../shared/wording.ts';
 import { afterParents, createParents, findMissingParents } from './create-parents.ts';
 import { type DeleteSubtreeOptions, deleteListed, deleteSubtrees } from './delete-subtree.ts';
 
@@ -52,7 +53,7 @@ export function addWriteCommands(program: Command): void {
     .argument('<path>', 'absolute path')
     .argument('[data]', 'value as text (default: empty)')
     .option('-p, --parents', 'create missing parents as empty persistent znodes')
-    .option('-e, --ephemeral', "owned by the console's session; deleted when `muster up` exits")
+    .option('-e, --ephemeral', `owned by the console's session; deleted when \`${muster()} up\` exits`)
     .option('-s, --sequential', 'append a sequence number to the path')
     .option('-c, --container', 'delete automatically after its last child is deleted')
     .option('-t, --ttl <ms>', 'delete after this time without changes or children', parseTtl)
@@ -64,7 +65,7 @@ export function addWriteCommands(program: Command): void {
     )
     .addHelpText(
       'after',
-      '\nExamples:\n  $ muster create -s /jobs/job- "first one"\n  $ muster create /db/password --file - --acl sasl:app:cdrwa\n  $ muster create -p /app/config/db on',
+      `\nExamples:\n  $ ${muster()} create -s /jobs/job- "first one"\n  $ ${muster()} create /db/password --file - --acl sasl:app:cdrwa\n  $ ${muster()} create -p /app/config/db on`,
     )
     .action(create);
   withUndoOption(withTargetOptions(program.command('set'), { writes: true }))
@@ -74,7 +75,7 @@ export function addWriteCommands(program: Command): void {
     .option('--file <file>', 'read the value from a file, or - for standard input')
     .addOption(encodingOption())
     .option('-v, --version <version>', versionHelp, parseVersion, -1)
-    .addHelpText('after', '\nExample:\n  $ muster set -v 3 /config "on"')
+    .addHelpText('after', `\nExample:\n  $ ${muster()} set -v 3 /config "on"`)
     .action(set);
   withUndoOption(withTreeOptions(program.command('rm'), { writes: true }))
     .description('delete znodes, or subtrees with --recursive')
@@ -88,7 +89,7 @@ export function addWriteCommands(program: Command): void {
     .option('--confirm <plan>', 'with -r: apply the plan with this id')
     .option('--dry-run', 'with -r: only preview, even with --confirm')
     .option('--no-backup', 'with -r on a local ensemble: do not take a backup first')
-    .addHelpText('after', removeHelp)
+    .addHelpText('after', removeHelp())
     .action(remove);
 }
 
@@ -130,11 +131,13 @@ async function create(path: string, text: string | undefined, options: CreateOpt
     if (!parents.ok) return parents;
     const created = await send('znode.create', { path, data: data.value, mode, acl });
     if (!created.ok && created.error.code === 'noNode' && !options.parents)
-      return fail({ ...created.error, todo: `${created.error.todo} --parents creates missing parents.` });
+      return fail({
+        ...created.error,
+        todo: cliMessage`${created.error.todo} --parents creates missing parents.`,
+      });
     if (!created.ok) return fail(afterParents(created.error, parents.value));
     printResult(formatOf(options), {
       human: created.value.path,
-      isUserData: true,
       json: {
         path: created.value.path,
         mode,
@@ -189,7 +192,6 @@ async function set(
       ({ stat, warnings }) =>
         printResult(formatOf(options), {
           human: `${path} has version ${stat.version}.`,
-          isUserData: true,
           json: { path, stat, warnings },
         }),
     );
@@ -205,14 +207,14 @@ async function warnIfNotUtf8({ send }: Pick<InstanceClient, 'send'>, path: strin
     );
 }
 
-const removeHelp = `
+const removeHelp = () => `
 A recursive delete is not atomic; Ctrl-C cancels the rest. Znodes created or modified after the preview
 are kept, along with their ancestors, and the exit code is then 1. Several paths share one plan and one undo file.
 
 Examples:
-  $ muster rm -v 3 /config
-  $ muster rm -r /jobs /locks
-  $ muster rm -r /jobs /locks --confirm 3f9c0a12b7de-4294967338`;
+  $ ${muster()} rm -v 3 /config
+  $ ${muster()} rm -r /jobs /locks
+  $ ${muster()} rm -r /jobs /locks --confirm 3f9c0a12b7de-4294967338`;
 
 async function remove(
   paths: [string, ...string[]],
@@ -241,7 +243,6 @@ async function remove(
       (deleted) =>
         printResult(formatOf(options), {
           human: `Deleted ${path}.`,
-          isUserData: true,
           json: { path, warnings: deleted?.warnings },
         }),
     ),
@@ -282,7 +283,7 @@ function encode(bytes: Buffer): EncodedBytes {
 
 const ephemeralOnConnection = usageFailure(
   'With --connection, an ephemeral znode would be deleted as soon as this command exits.',
-  'Create it in the console of `muster connect`, whose session stays open.',
+  cliMessage`Create it in the console of \`muster connect\`, whose session stays open.`,
 );
 
 const conflictingTypes = usageFailure(

@@ -57,7 +57,7 @@ it('quotes paths for the shell', () => {
   expect(quoteArgument('C:\\Program Files\\m', 'win32')).toBe('"C:\\Program Files\\m"');
 });
 
-it('rewrites commands and leaves names and paths alone', () => {
+it('adapts the commands of a template and leaves names and paths alone', () => {
   expect(withCommand('Run `muster up`, or: muster --help\n  muster status', '$&')).toBe(
     'Run `$& up`, or: $& --help\n  $& status',
   );

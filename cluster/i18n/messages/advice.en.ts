@@ -83,6 +83,7 @@ export const adviceMessages = defineMessages('advice', {
 
   // The CLI appends the commands to the advice.
   nextStep: 'Next step: {step}.',
+  command: '`muster {command}`',
   commands: { one: 'Command: {commands}.', other: 'Commands: {commands}.' },
   repairCommands: 'For an injected fault, run {commands}.',
 });

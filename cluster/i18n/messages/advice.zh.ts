@@ -64,6 +64,7 @@ export const advice: Translation<typeof adviceMessages> = {
   moveDataDir: '检查磁盘。若错误持续，请把 dataDir 设到其他磁盘。',
   moveDataLogDir: '检查该磁盘上的其他 I/O，或把 dataLogDir 设到专用磁盘。',
   nextStep: '下一步：{step}。',
+  command: '`muster {command}`',
   commands: '命令：{commands}。',
   repairCommands: '如果是注入的故障，请运行 {commands}。',
 };
