@@ -1,17 +1,17 @@
 /** React context for the UI language. */
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useState } from 'react';
 import { defaultEngine, type EngineName } from '#api/engine/engines.ts';
-import { localizeOn } from '#api/engine/member-noun.ts';
-import type { MessageCatalogue } from '#i18n/message.ts';
+import { type MessageCatalogue, renderText } from '#i18n/message.ts';
 import { type Localize, loadCatalogue, loadedBundle } from './catalogues.ts';
 import { type Language, languageTags } from './language.ts';
-import { createTranslate, type Translate } from './translate.ts';
+import { adaptTemplates, createTranslate, defaultCommand, type Translate } from './translate.ts';
 
 interface LanguageContextValue {
   readonly language: Language;
   /** BCP 47, for Intl. */
   readonly tag: string;
   readonly engine: EngineName;
+  readonly command: string;
   readonly t: Translate;
   readonly serverCatalogue: MessageCatalogue | undefined;
 }
@@ -26,9 +26,12 @@ export function LanguageProvider(props: {
   readonly language: Language;
   /** Selects the engine's variants of messages. */
   readonly engine?: EngineName;
+  /** What the user types to run Muster. The default is that of the enclosing provider. */
+  readonly command?: string;
   readonly children: ReactNode;
 }) {
-  const { language: requested, engine = defaultEngine } = props;
+  const outer = useContext(LanguageContext);
+  const { language: requested, engine = defaultEngine, command = outer?.command ?? defaultCommand } = props;
   const [loaded, setLoaded] = useState(requested);
   useEffect(() => {
     let isCurrent = true;
@@ -47,10 +50,11 @@ export function LanguageProvider(props: {
             language,
             tag: languageTags[language],
             engine,
-            t: createTranslate(language, bundle.catalogue, engine),
+            command,
+            t: createTranslate(language, bundle.catalogue, engine, command),
             serverCatalogue: bundle.serverCatalogue,
           },
-    [language, bundle, engine],
+    [language, bundle, engine, command],
   );
   return value === null ? null : <LanguageContext value={value}>{props.children}</LanguageContext>;
 }
@@ -67,18 +71,23 @@ export function useTranslate(): Translate {
 
 /** Uses the terms of this engine, if given, instead of the live ensemble's. */
 export function useEngineTranslate(engine: EngineName | undefined): Translate {
-  const { language, t } = useLanguageContext();
+  const { language, t, command } = useLanguageContext();
   return useMemo(() => {
     const bundle = loadedBundle(language);
-    return engine === undefined || bundle === null ? t : createTranslate(language, bundle.catalogue, engine);
-  }, [language, t, engine]);
+    return engine === undefined || bundle === null
+      ? t
+      : createTranslate(language, bundle.catalogue, engine, command);
+  }, [language, t, engine, command]);
 }
 
 /** Translates server messages into the current language, in the terms of this engine or else the live ensemble's. */
 export function useLocalize(engine?: EngineName): Localize {
-  const { serverCatalogue, engine: liveEngine } = useLanguageContext();
+  const { serverCatalogue, engine: liveEngine, command } = useLanguageContext();
   const used = engine ?? liveEngine;
-  return useMemo(() => localizeOn(used, serverCatalogue), [used, serverCatalogue]);
+  return useMemo(() => {
+    const wording = { catalogue: serverCatalogue, adapt: adaptTemplates(used, command) };
+    return (text) => renderText(text, wording);
+  }, [used, serverCatalogue, command]);
 }
 
 /** The engine whose terms the messages use. */

@@ -5,7 +5,7 @@
 
 import { defaultEngine, type EngineName } from '#api/engine/engines.ts';
 import { withMemberNoun } from '#api/engine/member-noun.ts';
-import { escapeControls } from '#base/command-text.ts';
+import { escapeControls, withCommand } from '#base/command-text.ts';
 import { appendSpaced, expand, formOf, type ParametersOf, type Template } from '#i18n/template.ts';
 import type { en } from './catalogue.en.ts';
 import { type Language, languageTags } from './language.ts';
@@ -26,6 +26,14 @@ export type Translate = <Key extends MessageKey>(key: Key, ...parameters: Argume
 
 export type Catalogue = Readonly<Record<MessageKey, Template>>;
 
+export const defaultCommand = 'muster';
+
+/** Gives templates the engine's noun and the installed command. */
+export function adaptTemplates(engine: EngineName, command: string): (template: string) => string {
+  if (command === defaultCommand) return (template) => withMemberNoun(template, engine);
+  return (template) => withCommand(withMemberNoun(template, engine), command);
+}
+
 /**
  * Numeric parameters are formatted for the locale, except that `zxid {index}` is hexadecimal. Text parameters are
  * escaped, because a direction override in a znode's name would reverse the rest of the message.
@@ -34,7 +42,9 @@ export function createTranslate(
   language: Language,
   catalogue: Catalogue,
   engine: EngineName = defaultEngine,
+  command = defaultCommand,
 ): Translate {
+  const adapt = adaptTemplates(engine, command);
   const variants: Readonly<Record<string, Template>> = catalogue;
   const tag = languageTags[language];
   const number = new Intl.NumberFormat(tag);
@@ -48,7 +58,7 @@ export function createTranslate(
       const isZxid = typeof template === 'string' && template.includes(`zxid {${name}}`);
       return isZxid ? `0x${value.toString(16)}` : number.format(value);
     };
-    const parts = expand(withMemberNoun(formOf(template, values['count']), engine), formatParameter);
+    const parts = expand(adapt(formOf(template, values['count'])), formatParameter);
     return language === 'zh' ? parts.reduce(appendSpaced) : parts.join('');
   };
 }

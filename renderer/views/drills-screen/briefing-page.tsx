@@ -13,7 +13,7 @@ import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Message } from '#renderer/ui/message.tsx';
 import { useQuery } from '../shared/commands/use-query.ts';
-import { CodeText } from '../shared/text/code-text.tsx';
+import { AuthoredText } from '../shared/text/code-text.tsx';
 import { FailureText } from '../shared/text/failure-text.tsx';
 import { useFormats } from '../shared/text/use-formats.ts';
 import { useLocalText } from '../shared/text/use-local-text.ts';
@@ -92,7 +92,7 @@ function Briefing({
         </p>
         <h2 className="mt-1 text-2xl font-semibold">{localText(summary.title)}</h2>
         <p className="mt-3 max-w-[44rem] text-md whitespace-pre-line">
-          <CodeText text={localText(briefing.briefing)} />
+          <AuthoredText text={localText(briefing.briefing)} />
         </p>
         {!briefing.isPlannedWork && <h3 className="mt-5 font-semibold">{t('briefing.question')}</h3>}
         <p className="mt-1 text-md">{localText(briefing.question)}</p>
@@ -146,7 +146,7 @@ function Incidents({ briefing }: { readonly briefing: DrillBriefing }) {
       <ul className="mt-1 list-disc pl-5">
         {names.map((name) => (
           <li key={name}>
-            <CodeText text={name} />
+            <AuthoredText text={name} />
           </li>
         ))}
       </ul>
@@ -205,7 +205,7 @@ function Spoilers({ drill, engine }: { readonly drill: string; readonly engine: 
         <ul className="mt-1 list-disc pl-5">
           {props.lines.map((line) => (
             <li key={localText(line)}>
-              <CodeText text={localText(line)} />
+              <AuthoredText text={localText(line)} />
             </li>
           ))}
         </ul>

@@ -5,7 +5,7 @@ import type { LocalText } from '#api/drills/drills.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 import { entryRoutes, routeHash, type Screen } from '#renderer/store/route.ts';
-import { CodeText } from '../shared/text/code-text.tsx';
+import { AuthoredText } from '../shared/text/code-text.tsx';
 import { useLocalText } from '../shared/text/use-local-text.ts';
 
 /** The first match wins. */
@@ -37,7 +37,7 @@ export function DrillText({ text }: { readonly text: LocalText }) {
   );
   return (
     <>
-      <CodeText text={localText(text)} />
+      <AuthoredText text={localText(text)} />
       {links.length > 0 && (
         <span className="block text-xs text-ink-3">
           {t('drillPanel.inConsole')}{' '}

@@ -3,7 +3,7 @@ import { Check, X } from 'lucide-react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useBlocked } from '#renderer/ui/blocked.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
-import { CodeText } from '../shared/text/code-text.tsx';
+import { AuthoredText } from '../shared/text/code-text.tsx';
 
 export function Prediction(props: {
   readonly question: string;
@@ -21,7 +21,7 @@ export function Prediction(props: {
   return (
     <fieldset className="flex min-w-0 flex-col gap-1.5">
       <legend className="mb-1.5 font-semibold">
-        <CodeText text={props.question} />
+        <AuthoredText text={props.question} />
       </legend>
       {answer === null &&
         props.choices.map((choice, index) => (
@@ -33,7 +33,7 @@ export function Prediction(props: {
             className="rounded-md border border-line-strong bg-surface px-2.5 py-1.5 text-left hover:bg-hover"
             onClick={() => props.onChoose(index + 1)}
           >
-            <CodeText text={choice} />
+            <AuthoredText text={choice} />
           </button>
         ))}
       <div role="status" className="empty:hidden">
@@ -50,7 +50,7 @@ export function Prediction(props: {
               ))}
             </ul>
             <p className="mt-2">
-              <CodeText text={answer.outcome} />
+              <AuthoredText text={answer.outcome} />
             </p>
           </>
         )}
@@ -90,7 +90,7 @@ function MarkedChoice({
           {t(isCorrect ? correctLabel : 'prediction.wrong')}
         </strong>
       )}
-      <CodeText text={text} />
+      <AuthoredText text={text} />
     </li>
   );
 }

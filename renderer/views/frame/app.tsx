@@ -16,6 +16,7 @@ import { StoreProvider, useSelect } from '#renderer/store/store-context.tsx';
 import { BlockedProvider } from '#renderer/ui/blocked.tsx';
 import { ErrorBoundary } from '#renderer/ui/error-boundary.tsx';
 import { TooltipProvider } from '#renderer/ui/tooltip.tsx';
+import { useHost } from '../shared/context/host-context.tsx';
 import { OperationsProvider } from '../shared/context/operations-context.tsx';
 import { Frame } from './frame.tsx';
 
@@ -39,8 +40,9 @@ function Screen() {
   const { language } = useSelect(selectPreferences);
   const connection = useSelect(selectConnection);
   const engine = useSelect(selectEngine);
+  const { command } = useHost();
   return (
-    <LanguageProvider language={language} engine={engine}>
+    <LanguageProvider language={language} engine={engine} command={command}>
       <TooltipProvider>
         <ErrorBoundary>
           {connection.kind === 'tokenMissing' || connection.kind === 'refused' ? (

@@ -38,5 +38,5 @@ export function filledCommand(
   const filled = step.command?.replace(pattern, (name) => values[keyOf(name, step)] || name) ?? null;
   return filled === null || step.runOn !== 'local'
     ? filled
-    : `( cd ${shellQuote(folder)} || exit${withCommand(`; ${filled}`, command)} )`;
+    : `( cd ${shellQuote(folder)} || exit; ${withCommand(filled, command)} )`;
 }

@@ -3,9 +3,9 @@ import type { ReactNode } from 'react';
 import type { RedactedSettings } from '#api/ensemble/settings.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
-import { CommandText } from '../shared/context/host-context.tsx';
+import { MusterCommand } from '../shared/context/host-context.tsx';
 
-const command = 'muster settings --sasl-users FILE --super-digest DIGEST';
+const args = 'settings --sasl-users FILE --super-digest DIGEST';
 
 export function IdentitiesPanel({
   identities,
@@ -30,7 +30,7 @@ export function IdentitiesPanel({
       </dl>
       <p className="px-3 pt-2 text-xs text-ink-3">{t('settingsScreen.identitiesHelp')}</p>
       <code className="px-3 pt-1 pb-3 font-mono text-xs break-words">
-        <CommandText text={command} />
+        <MusterCommand args={args} />
       </code>
     </Panel>
   );

@@ -13,7 +13,7 @@ import { CommandError } from '../../shared/commands/command-error.tsx';
 import { useQuery } from '../../shared/commands/use-query.ts';
 import { ServerShellCommands } from '../../shared/context/host-context.tsx';
 import { useOperations } from '../../shared/context/operations-context.tsx';
-import { CodeText } from '../../shared/text/code-text.tsx';
+import { AuthoredText } from '../../shared/text/code-text.tsx';
 import { FailureText } from '../../shared/text/failure-text.tsx';
 import { useLocalText } from '../../shared/text/use-local-text.ts';
 import { DrillsHeader } from '../drills-header.tsx';
@@ -54,7 +54,7 @@ export function LessonPage({
       {replay !== undefined && <LessonReplay name={replay} />}
       {paragraphs.map((text) => (
         <p key={text}>
-          <CodeText text={text} />
+          <AuthoredText text={text} />
         </p>
       ))}
       {name === 'routine' ? (
@@ -76,11 +76,11 @@ export function LessonPage({
       {position !== null && (
         <div className="flex flex-col items-start gap-3 text-sm">
           <p className="text-ink-2">
-            {t('course.conditions')} <CodeText text={conditions} />
+            {t('course.conditions')} <AuthoredText text={conditions} />
           </p>
           {shortcut !== undefined && (
             <p className="text-ink-2">
-              {t('course.shortcut')} <CodeText text={shortcut} />
+              {t('course.shortcut')} <AuthoredText text={shortcut} />
             </p>
           )}
           {following !== undefined && (

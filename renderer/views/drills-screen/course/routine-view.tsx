@@ -7,7 +7,7 @@ import { useHost } from '../../shared/context/host-context.tsx';
 import { Instructions, RoutineTree, useRoutineTexts } from '../../shared/runbook/routine-tree.tsx';
 import { RunbookText } from '../../shared/runbook/runbook-text.tsx';
 import { SaveScriptButton } from '../../shared/runbook/save-script-button.tsx';
-import { CodeText } from '../../shared/text/code-text.tsx';
+import { AuthoredText } from '../../shared/text/code-text.tsx';
 import { ShellCommand } from './shell-command.tsx';
 import { TaughtCommands } from './taught-commands.tsx';
 
@@ -27,7 +27,7 @@ export function Routine({ drill, lesson }: { readonly drill: string; readonly le
             <>
               <TaughtCommands names={commands} lesson={lesson} />
               <p className="mt-1.5">
-                <CodeText text={steps[name].note} />
+                <AuthoredText text={steps[name].note} />
               </p>
             </>
           )}
@@ -51,7 +51,7 @@ function Repair({ drill, isInLesson }: { readonly drill: string; readonly isInLe
   return (
     <>
       <p className="my-1.5">
-        <CodeText text={steps.repair.note} />
+        <AuthoredText text={steps.repair.note} />
       </p>
       <RoutineTree node={prunedTree(isReached)} showCommand={showCommand} />
       {rareNames
@@ -59,7 +59,7 @@ function Repair({ drill, isInLesson }: { readonly drill: string; readonly isInLe
         .map((name) => (
           <details key={name} className="mt-1 ml-5">
             <summary className="cursor-pointer">{cases[name].title}</summary>
-            <CodeText text={cases[name].note} />
+            <AuthoredText text={cases[name].note} />
             <Instructions lines={rareCases[name].lines} isNumbered showCommand={showCommand} />
           </details>
         ))}

@@ -12,7 +12,7 @@ import { readTerminalKey } from '#renderer/bridge/console-navigation.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Banner } from '#renderer/ui/banner.tsx';
 import { useHost } from '../../shared/context/host-context.tsx';
-import { CodeText } from '../../shared/text/code-text.tsx';
+import { AuthoredText, CodeText } from '../../shared/text/code-text.tsx';
 import { ShellCommand } from './shell-command.tsx';
 import { useCourseTexts } from './use-course-texts.ts';
 
@@ -33,7 +33,7 @@ export function TaughtCommands({
       {names.map((name) => (
         <div key={name}>
           <dt className="text-xs text-ink-2">
-            <CodeText text={captions[name]} />
+            <AuthoredText text={captions[name]} />
           </dt>
           <dd>
             <ShellCommand text={taughtCommands[name]} />
@@ -53,7 +53,7 @@ function SampleOutput({ name }: { readonly name: SampledCommand }) {
         {sampleOutputs[name].join('\n')}
       </samp>
       <figcaption className="mt-0.5 text-ink">
-        <CodeText text={notes[name]} />
+        <AuthoredText text={notes[name]} />
       </figcaption>
     </figure>
   );

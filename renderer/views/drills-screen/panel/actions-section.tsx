@@ -3,7 +3,7 @@ import { type DrillRunView, textIn } from '#api/drills/drills.ts';
 import { stopwatch } from '#renderer/format/time.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
-import { CodeText } from '../../shared/text/code-text.tsx';
+import { AuthoredText, CodeText } from '../../shared/text/code-text.tsx';
 import { ServerText } from '../../shared/text/server-text.tsx';
 import { useLocalText } from '../../shared/text/use-local-text.ts';
 import { Section } from './section.tsx';
@@ -39,7 +39,7 @@ export function ActionsSection({ run }: { readonly run: DrillRunView }) {
                 {unsafe !== explained &&
                   unsafe.map(({ kind, why }) => (
                     <span key={kind} className="block text-xs text-bad">
-                      <CodeText text={localText(why)} />
+                      <AuthoredText text={localText(why)} />
                     </span>
                   ))}
               </span>

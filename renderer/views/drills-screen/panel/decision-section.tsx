@@ -7,7 +7,7 @@ import { selectEngine } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { CommandError } from '../../shared/commands/command-error.tsx';
 import { useCommand } from '../../shared/commands/use-command.ts';
-import { CodeText } from '../../shared/text/code-text.tsx';
+import { AuthoredText } from '../../shared/text/code-text.tsx';
 import { useLocalText } from '../../shared/text/use-local-text.ts';
 import { CommandRow } from '../course/taught-commands.tsx';
 import { Prediction } from '../prediction.tsx';
@@ -56,7 +56,7 @@ export function Decision({ run }: { readonly run: DrillRunView }) {
       {made?.clue && (
         <div className="mt-2 border-l-2 border-warn pl-2.5">
           <strong className="font-semibold">{t('decision.clue')}</strong>{' '}
-          <CodeText text={localText(made.clue.text)} />
+          <AuthoredText text={localText(made.clue.text)} />
           <samp className="block font-mono text-xs whitespace-pre-wrap wrap-anywhere">
             {made.clue.excerpt}
           </samp>

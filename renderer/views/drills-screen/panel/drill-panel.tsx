@@ -13,7 +13,7 @@ import { Button, IconButton } from '#renderer/ui/button.tsx';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
 import { drillNameOfRun } from '../../frame/use-local-instances.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
-import { CodeText } from '../../shared/text/code-text.tsx';
+import { AuthoredText, CodeText } from '../../shared/text/code-text.tsx';
 import { ServerText } from '../../shared/text/server-text.tsx';
 import { useFormats } from '../../shared/text/use-formats.ts';
 import { useLocalText } from '../../shared/text/use-local-text.ts';
@@ -131,7 +131,7 @@ function Sections({ run }: { readonly run: DrillRunView }) {
             <summary className="cursor-pointer text-xs font-semibold text-ink-2">
               {t('drillPanel.handover')}
             </summary>
-            <CodeText text={localText(run.handover)} />
+            <AuthoredText text={localText(run.handover)} />
           </details>
         </section>
       )}

@@ -9,7 +9,7 @@ import { classNames } from '#renderer/ui/class-names.ts';
 import { Tag } from '#renderer/ui/tag.tsx';
 import { CommandError } from '../../shared/commands/command-error.tsx';
 import { useCommand } from '../../shared/commands/use-command.ts';
-import { CodeText } from '../../shared/text/code-text.tsx';
+import { AuthoredText } from '../../shared/text/code-text.tsx';
 import { useLocalText } from '../../shared/text/use-local-text.ts';
 import { isTimerRunning } from './is-timer-running.ts';
 import { Section } from './section.tsx';
@@ -39,7 +39,7 @@ export function IncidentSection({ run }: { readonly run: DrillRunView }) {
             key={textIn(report, 'en')}
             className="animate-[appear_120ms_ease-out] border-l-2 border-warn pl-2.5"
           >
-            <CodeText text={localText(report)} />
+            <AuthoredText text={localText(report)} />
           </blockquote>
         ))}
       </div>
@@ -57,7 +57,7 @@ function Alert({ run: { alert, isAlertResolved } }: { readonly run: DrillRunView
     <p className={classNames('flex gap-2', isAlertResolved ? 'text-ink-2' : 'font-medium text-bad')}>
       <Icon size="1rem" role="img" aria-label={t('drillPanel.alert')} className="mt-0.5 shrink-0" />
       <span className="min-w-0 grow">
-        <CodeText text={localText(alert)} />
+        <AuthoredText text={localText(alert)} />
       </span>
       {isAlertResolved && <Tag tone="ok">{t('drillPanel.resolved')}</Tag>}
     </p>

@@ -3,7 +3,7 @@
 import { headlineOf } from '#api/drills/drill-report.ts';
 import type { DrillRunView } from '#api/drills/drills.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import { CommandText } from '../../shared/context/host-context.tsx';
+import { MusterCommand } from '../../shared/context/host-context.tsx';
 import { useOperations } from '../../shared/context/operations-context.tsx';
 
 const scoredLabels = {
@@ -30,7 +30,7 @@ export function OutcomeSection({ outcome }: { readonly outcome: NonNullable<Dril
         <>
           <p className="mt-2">{t('drillOutcome.terminal')}</p>
           <code className="font-mono text-xs">
-            <CommandText text="muster drill report --open" />
+            <MusterCommand args="drill report --open" />
           </code>
         </>
       ) : (

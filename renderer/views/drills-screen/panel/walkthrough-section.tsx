@@ -6,7 +6,7 @@ import type { DrillRunView, WalkthroughStep } from '#api/drills/drills.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { useLastTerminalTab, useOpenTerminal } from '../../frame/terminal/use-open-terminal.ts';
-import { CodeText } from '../../shared/text/code-text.tsx';
+import { AuthoredText } from '../../shared/text/code-text.tsx';
 import { useLocalText } from '../../shared/text/use-local-text.ts';
 import { ShellCommand } from '../course/shell-command.tsx';
 import { Decision } from './decision-section.tsx';
@@ -62,7 +62,7 @@ export function WalkthroughSection({
                 className="min-w-0 grow"
               >
                 <summary className={classNames('block cursor-pointer', isCurrent && 'font-medium')}>
-                  <CodeText text={localText(text)} />
+                  <AuthoredText text={localText(text)} />
                 </summary>
                 {command === undefined ? (
                   <Answer run={run} />

@@ -5,7 +5,7 @@ import type { DataChange, FailureAccount } from '#api/history/accounts.ts';
 import { accountMessages } from '#i18n/messages/account.en.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { entryRoutes, type Route, routeHash } from '#renderer/store/route.ts';
-import { CommandText } from '../context/host-context.tsx';
+import { MusterCommand } from '../context/host-context.tsx';
 import { useFormats } from '../text/use-formats.ts';
 
 export function AccountDetails({ failure }: { readonly failure: FailureAccount }) {
@@ -90,7 +90,7 @@ function Change({ change: { kind, text, writes, index, member, restore } }: { re
             {t('account.restore', { path: restore.path })}
           </Link>
           <code className="block font-mono text-ink-3">
-            <CommandText text={`muster ${restore.command}`} />
+            <MusterCommand args={restore.command} />
           </code>
         </p>
       )}

@@ -10,7 +10,7 @@ import { Button } from '#renderer/ui/button.tsx';
 import { Dialog, DialogButtons } from '#renderer/ui/dialog.tsx';
 import { CommandError } from '../commands/command-error.tsx';
 import type { CommandState } from '../commands/use-command.ts';
-import { CommandText } from '../context/host-context.tsx';
+import { MusterCommand } from '../context/host-context.tsx';
 import { useOperations } from '../context/operations-context.tsx';
 import { ServerText } from '../text/server-text.tsx';
 
@@ -111,7 +111,7 @@ export function Spinner() {
 export function StepCommands({ calls }: Pick<NextStep, 'calls'>) {
   return calls.map(({ command }) => (
     <code key={command} className="block font-mono text-xs whitespace-pre-wrap text-ink-3 wrap-anywhere">
-      <CommandText text={`muster ${command}`} />
+      <MusterCommand args={command} />
     </code>
   ));
 }

@@ -1,15 +1,17 @@
 /** A line of text with inline code, in which `muster runbook PAGE` is a link to that runbook page. */
 import { isPageName, type PageName } from '#api/runbook/runbook.ts';
+import { withCommand } from '#base/command-text.ts';
 import { codeParts } from '#renderer/format/markdown.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
-import { CommandText } from '../context/host-context.tsx';
+import { useHost } from '../context/host-context.tsx';
 import { useOperations } from '../context/operations-context.tsx';
 import { PageTitle } from './page-title.tsx';
 
 /** Without `onOpen`, a link opens the runbook panel. */
 export function RunbookText(props: { readonly text: string; readonly onOpen?: (page: PageName) => void }) {
   const { dispatch } = useOperations();
+  const { command } = useHost();
   const t = useTranslate();
   const openPanel = (runbook: PageName | 'index') => dispatch({ kind: 'frame.changed', change: { runbook } });
   const open = props.onOpen ?? openPanel;
@@ -36,7 +38,7 @@ export function RunbookText(props: { readonly text: string; readonly onOpen?: (p
           part.text.startsWith('-') && 'inline-block',
         )}
       >
-        <CommandText text={part.text} />
+        {withCommand(part.text, command)}
       </code>
     );
   });

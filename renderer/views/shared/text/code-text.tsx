@@ -1,8 +1,8 @@
 /** Renders paragraphs with backtick-delimited inline code. */
 
 import { Fragment } from 'react';
-import { escapeControls } from '#base/command-text.ts';
-import { CommandText } from '../context/host-context.tsx';
+import { escapeControls, withCommand } from '#base/command-text.ts';
+import { useHost } from '../context/host-context.tsx';
 
 export function CodeText({ text }: { readonly text: string }) {
   return escapeControls(paragraphs(text))
@@ -10,15 +10,15 @@ export function CodeText({ text }: { readonly text: string }) {
     .map((part, at) => (
       // biome-ignore lint/suspicious/noArrayIndexKey: fragments are identified only by position.
       <Fragment key={at}>
-        {at % 2 === 1 ? (
-          <code className="font-mono text-[0.92em]">
-            <CommandText text={part} />
-          </code>
-        ) : (
-          part
-        )}
+        {at % 2 === 1 ? <code className="font-mono text-[0.92em]">{part}</code> : part}
       </Fragment>
     ));
+}
+
+/** For a text of a drill file or a lesson, whose commands are shown as Muster was installed. */
+export function AuthoredText({ text }: { readonly text: string }) {
+  const { command } = useHost();
+  return <CodeText text={withCommand(paragraphs(text), command)} />;
 }
 
 /**

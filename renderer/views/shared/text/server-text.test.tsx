@@ -2,6 +2,7 @@ import { cleanup, render, screen } from '@testing-library/react';
 import type { ReactNode } from 'react';
 import { afterEach, expect, it } from 'vitest';
 import type { ApiError } from '#api/errors.ts';
+import { commandsText } from '#api/findings/actions.ts';
 import { bridgeMessages } from '#i18n/messages/bridge.en.ts';
 import { en } from '#renderer/i18n/catalogue.en.ts';
 import { loadCatalogue } from '#renderer/i18n/catalogues.ts';
@@ -23,6 +24,22 @@ it('translates a server message and renders commands as code', () => {
   expect(screen.getByText('muster status').tagName).toBe('CODE');
   expect(renderIn('en', text).textContent).toBe('The response to muster status has an invalid format.');
 });
+
+it.each(['en', 'zh'] as const)(
+  "shows the installed command in %s, and leaves a user's text unchanged",
+  (language) => {
+    const { container } = render(
+      <LanguageProvider language={language} command="node /x/muster.js">
+        <ServerText text={commandsText(['set /a ", muster status"'])} />
+        <ServerText text="`muster up`" />
+      </LanguageProvider>,
+    );
+    expect([...container.querySelectorAll('code')].map((code) => code.textContent)).toEqual([
+      'node /x/muster.js set /a ", muster status"',
+      'muster up',
+    ]);
+  },
+);
 
 it('marks untranslated text as English', () => {
   renderIn('zh', <ServerText text="Segmentation fault" />);
