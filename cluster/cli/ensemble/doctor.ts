@@ -43,7 +43,7 @@ has failed or --verify fails.
 
 A server is collected into a new folder evidence-N, and is not changed. Name it as
 ssh://[USER@]HOST[:PORT][/CONFIG], local://[/CONFIG], docker://CONTAINER, k8s://NAMESPACE/POD or
-k8s://NAMESPACE/statefulset/NAME. Without access from this computer, use "${muster()} collect".
+k8s://NAMESPACE/statefulset/NAME. Without access from this computer, use \`${muster()} collect\`.
 
 Examples:
   $ ${muster()} diagnose ssh://zk-1 ssh://zk-2 ssh://zk-3 --sudo

@@ -9,7 +9,7 @@ import { cliMessage, muster } from '../shared/wording.ts';
 import type { HostsOptions } from './recover-hosts.ts';
 
 const help = () => `
-All servers are checked as by "${muster()} doctor". If one is not safe to restart, none is stopped and the exit code is 1.
+All servers are checked as by \`${muster()} doctor\`. If one is not safe to restart, none is stopped and the exit code is 1.
 After a change, that check starts an empty trial server on each host for a few seconds.
 They are restarted one at a time, the leader last. If a new process has lost an address, a flag or its user, the
 restart ends before the next stop. Ctrl-C first starts a stopped server, and the same command continues.
