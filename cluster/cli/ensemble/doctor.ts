@@ -39,7 +39,7 @@ Examples:
 const diagnoseHelp = () => `
 Reads the logs of servers and clients, the output of start scripts and four-letter words, configuration files,
 listings and data directories. It needs no ensemble. The exit code is 1 if a cause is active, a collection
-has failed or --verify fails.
+has failed or --verify fails. It is 2 if nothing in the input can be read.
 
 A server is collected into a new folder evidence-N, and is not changed. Name it as
 ssh://[USER@]HOST[:PORT][/CONFIG], local://[/CONFIG], docker://CONTAINER, k8s://NAMESPACE/POD or
