@@ -33,7 +33,7 @@ it('reads each part independently', async () => {
   expect(await readPart(file, 4)).toEqual({ ok: false, error: 'missing' });
 });
 
-it("keeps a drill's failures, and reads a recording from before they were kept", async () => {
+it("keeps a drill's failures", async () => {
   expect(await readFailures(file)).toEqual(ok([]));
   const diagram = { members: [1], rows: [], omitted: 0 };
   const failures = [
@@ -59,7 +59,7 @@ it('distinguishes missing, corrupt and incompatible files', async () => {
   truncateSync(file, 40);
   expect(await readOutline(file)).toEqual({ ok: false, error: 'damaged' });
 
-  writeFileSync(file, String(intact.toString('latin1')).replace('"format":1', '"format":9'), 'latin1');
+  writeFileSync(file, String(intact.toString('latin1')).replace(/"format":\d/, '"format":9'), 'latin1');
   expect(await readOutline(file)).toEqual({ ok: false, error: 'foreign' });
 });
 

@@ -35,7 +35,7 @@ type Header = z.infer<typeof headerSchema> & { readonly endsAt: number; readonly
 const lengthBytes = 4;
 const headerBytesMax = 4 * 1024 * 1024;
 
-export function encodeRecording({ outline, parts, failures }: FinishedRecording): Uint8Array {
+export function encodeRecording({ outline, parts, failures = [] }: FinishedRecording): Uint8Array {
   const listed = parts.map(({ part, content }) => ({ part, bytes: content.length }));
   const json = Buffer.from(
     storedText(recordingHeaderKind, withoutSecrets({ outline, parts: listed, failures })),

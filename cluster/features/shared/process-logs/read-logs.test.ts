@@ -88,7 +88,7 @@ it('shows crash output, damaged lines and lines without a sentence', async () =>
   );
   utimesSync(append('1/log/output.log', 'Error: \u001b[2J\n    at main'), 5, 5);
   expect((await read()).entries).toMatchObject([
-    { at: 1_000, text: 'tail cut bytes=3' },
+    { at: 1_000, text: 'log truncated bytes=3' },
     { at: 1_000, text: '{"at":"19' },
     { at: 5_000, level: 'error', text: 'Error: \\u001b[2J\n    at main' },
   ]);
