@@ -92,12 +92,12 @@ export class FakeSupervisor implements ConsoleSupervisor {
 
   readonly changes = {
     plan: () => ok<ChangePlan>({ kind: 'replace', member: 1, steps: [], refusals: [] }),
-    beginSoon: async (request: ChangeRequest) => {
+    startSoon: async (request: ChangeRequest) => {
       this.operations.push(`${request.kind} ${request.kind === 'add' ? 'one' : request.member}`);
       return ok<EnsembleChange>(emptyChange);
     },
     resume: () => fail(apiFailure('refused', 'No membership change is pending.')),
-    abandon: () => fail(apiFailure('refused', 'No membership change is pending.')),
+    abort: () => fail(apiFailure('refused', 'No membership change is pending.')),
   };
 
   readonly workload = {

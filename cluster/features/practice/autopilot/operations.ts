@@ -45,7 +45,7 @@ export async function executeAction(
     case 'transfer':
       return runMemberAction(operations, { kind: 'transfer', to: action.to });
     case 'replace': {
-      const started = await changes.beginSoon({ kind: 'replace', member: action.member }, 'autopilot');
+      const started = await changes.startSoon({ kind: 'replace', member: action.member }, 'autopilot');
       return started.ok ? waitForChange(operations) : started;
     }
     case 'continue': {

@@ -171,7 +171,7 @@ async function stopForRestart(handle: FaultHandle, member: Member): Promise<void
 
 async function removeAddedMember({ ensembleStore, changes }: FaultContext, member: number): UndoResult {
   if (ensembleStore.member(member) === null) return ok(null);
-  if (changes.unfinished?.member === member) changes.abandon();
+  if (changes.unfinished?.member === member) changes.abort();
   const removed = await changes.runToCompletion({ kind: 'remove', member });
   if (!removed.ok) return removed;
   const { state, error, archive } = removed.value;

@@ -140,7 +140,7 @@ describe('a membership change', () => {
     });
   });
 
-  it('fails when the leader rejects it, and can be abandoned', async () => {
+  it('fails when the leader rejects it, and can be aborted', async () => {
     const supervisor = await ensembles.startHealthy({ spawn: spawnWith(() => ['--loses-quorum']) });
     expect(await runChange(supervisor, { kind: 'remove', member: 2 })).toMatchObject({
       state: 'failed',
@@ -154,7 +154,7 @@ describe('a membership change', () => {
     expect(supervisor.changes.start({ kind: 'add', promote: false })).toMatchObject({
       error: { facts: { reason: 'changeUnfinished' } },
     });
-    expect(supervisor.changes.abandon()).toMatchObject({ ok: true, value: { state: 'abandoned' } });
+    expect(supervisor.changes.abort()).toMatchObject({ ok: true, value: { state: 'abandoned' } });
     expect(recordOf(supervisor.dataFolder).change).toBeNull();
     expect(supervisor.view().health.level).toBe('healthy');
   });

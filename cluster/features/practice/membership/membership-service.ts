@@ -51,7 +51,7 @@ export class MembershipService {
     return this.#current === null ? null : ensembleChange.parse(this.#current);
   }
 
-  /** A change that must be resumed or abandoned. */
+  /** A change that must be resumed or aborted. */
   get unfinished(): ChangeRecord | null {
     const state = this.#current?.state;
     return state === 'failed' || state === 'interrupted' ? this.#current : null;
@@ -79,7 +79,7 @@ export class MembershipService {
   }
 
   /** Like `start`, but first waits briefly for a recent election or change to complete. */
-  async beginSoon(
+  async startSoon(
     request: ChangeRequest,
     by: ChangeRecord['by'] = 'operator',
   ): Promise<Result<EnsembleChange, ApiError>> {
@@ -93,7 +93,7 @@ export class MembershipService {
 
   /** Starts a change and resolves when it has completed or failed. */
   async runToCompletion(request: ChangeRequest): Promise<Result<EnsembleChange, ApiError>> {
-    const started = await this.beginSoon(request);
+    const started = await this.startSoon(request);
     if (!started.ok) return started;
     await this.#running;
     return ok(this.current ?? started.value);
@@ -106,7 +106,7 @@ export class MembershipService {
   }
 
   /** Completed steps are not rolled back. */
-  abandon(): Result<EnsembleChange, ApiError> {
+  abort(): Result<EnsembleChange, ApiError> {
     const change = this.unfinished;
     if (change === null) return fail(membershipErrors.noUnfinishedChange());
     const saved = this.#options.ensembleStore.update({ change: null });
