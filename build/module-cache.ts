@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Plugin } from 'vitest/config';
 import { repositoryRoot } from './make.js';
 
-/** These define the `#` names and the compiler's options. */
+/** These files define the import aliases and the compiler options. */
 const settings = [
   'package.json',
   ...readdirSync(join(repositoryRoot, 'build'))

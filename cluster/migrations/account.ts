@@ -31,7 +31,7 @@ function factsOfSentences(stored: Mapping): Mapping {
   const [cause = '', service = ''] = listOf(stored['sentences']);
   const texts: Mapping = { cause, election: service, repair: repairMessages.unspecified };
   const marks = recordsOf(stored['marks']);
-  // The end was not recorded, so the last recorded time stands for it.
+  // The end was not recorded, so the last recorded time is used instead.
   const lastAtMs = Math.max(
     Number(stored['lastCauseAtMs'] ?? stored['atMs']),
     ...marks.map(({ atMs }) => Number(atMs)),

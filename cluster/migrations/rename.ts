@@ -11,7 +11,10 @@ import { templateOf } from './message-templates.ts';
 /** New names by old name. */
 export type Names = Readonly<Record<string, string>>;
 
-/** `at` has owners for fields. For values it has `OWNER.FIELD`, or a `FIELD` of any owner. */
+/**
+ * `at` lists the places where the rule applies. A rule for field names lists owners. A rule for values lists
+ * `OWNER.FIELD`, or `FIELD` alone to match that field of any owner.
+ */
 export type Rule = readonly [at: readonly string[], names: Names];
 
 export interface Renames {
