@@ -5,6 +5,7 @@ import { dirname } from 'node:path';
 import { z } from 'zod';
 import type { ApiError } from '#api/errors.ts';
 import { type ConnectionSettings, type ConnectionView, connectionView } from '#api/remote/connections.ts';
+import { withMessage } from '#api/validation.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { apiFailure } from '#control/console-server/failures.ts';
 import { makeFolder } from '#control/supervisor/make-folder.ts';
@@ -12,6 +13,7 @@ import { readJson } from '#control/supervisor/read-json.ts';
 import { writeJson } from '#control/supervisor/write-json.ts';
 import { readTextFile, regularFile } from '#engine/runtime/text-file.ts';
 import { errorText } from '#i18n/error.ts';
+import { accessMessages } from '#i18n/messages/access.en.ts';
 import { remoteMessages } from '#i18n/messages/remote.en.ts';
 import { connectionsKind } from '#migrations/home.ts';
 import { invalidConnection } from './failures.ts';
@@ -20,7 +22,12 @@ import { pastedPasswordError } from './pasted-passwords.ts';
 const connectionsMax = 200;
 /** Enough for the maximum number of connections with the longest settings. */
 const fileBytesMax = 16 * 1024 * 1024;
-const storedFile = { ...connectionsKind, schema: z.object({ connections: z.array(connectionView) }) };
+/** The user is printed and sent to the console, so a `user:password` that was typed into the file is refused. */
+const storedConnection = connectionView.refine(({ login }) => !login?.user.includes(':'), {
+  path: ['login', 'user'],
+  ...withMessage(accessMessages.pastedPassword({ field: accessMessages.fieldUser })),
+});
+const storedFile = { ...connectionsKind, schema: z.object({ connections: z.array(storedConnection) }) };
 
 export class ConnectionStore {
   readonly #file: string;

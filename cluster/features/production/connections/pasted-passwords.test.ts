@@ -9,8 +9,8 @@ import { pastedPasswordError } from './pasted-passwords.ts';
 const plain = defaultSettings('zk1:2181');
 const tls = { caFile: null, certificateFile: null, keyFile: null, verifiesHost: true };
 
-function storeWith(connections: readonly object[]) {
-  const folder = writeEvidence({ 'connections.json': JSON.stringify({ format: 1, connections }) });
+function storeWith(connections: readonly object[], format = 1) {
+  const folder = writeEvidence({ 'connections.json': JSON.stringify({ format, connections }) });
   return new ConnectionStore(`${folder}/connections.json`);
 }
 
@@ -63,4 +63,11 @@ it.each<Partial<ConnectionSettings>>([
 it('drops a password that an earlier release saved with the user', () => {
   const store = storeWith([{ ...plain, id: 'a', login: { scheme: 'digest', user: 'app:hunter2' } }]);
   expect(store.all()).toMatchObject({ value: [{ login: { user: 'app' } }] });
+});
+
+it('refuses a password that was typed into the file, and does not repeat it', () => {
+  const store = storeWith([{ ...plain, id: 'a', login: { scheme: 'digest', user: 'app:hunter2' } }], 2);
+  const result = JSON.stringify(store.all());
+  expect(result).toContain('connections.0.login.user: The login appears to contain a password');
+  expect(result).not.toContain('hunter2');
 });
