@@ -1,8 +1,11 @@
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { assert, expect, it, onTestFinished } from 'vitest';
 import type { CommandInput, CommandName } from '#api/commands.ts';
 import type { ConnectionView } from '#api/remote/connections.ts';
 import { connectConsole } from '#control/console-server/console-client.ts';
+import { publishInstance, readInstances } from '#control/console-server/instance-file.ts';
 import { ConnectionStore } from '#features/production/connections/connection-store.ts';
 import { defaultSettings } from '#features/production/connections/connection-target.ts';
 import { writeEvidence } from '#features/production/outage/diagnosis/testing/outages.ts';
@@ -138,6 +141,26 @@ it('stays closed if it is closed while an edit opens it again', async () => {
   await service.forConsole(null).close({ id: 'test' });
   await edited;
   await expect.poll(address, { timeout: 10_000 }).toBe('');
+});
+
+it('closes the connection in another process that replaces its console meanwhile', async () => {
+  const { connection } = testConnection((await standalone('0x5')).address);
+  const other = await opened(connection);
+  const [next] = readInstances(join(other.folder, 'instances'));
+  assert(next !== undefined);
+  const { close, folder } = openService([connection]);
+  const publish = (url: string) =>
+    publishInstance(join(folder, 'instances'), { ...next, url, pid: process.ppid });
+  const previous = createServer((socket) => {
+    withdraw();
+    publish(next.url);
+    socket.destroy();
+  }).listen(0, '127.0.0.1');
+  onTestFinished(() => void previous.close());
+  await once(previous, 'listening');
+  const withdraw = publish(`http://127.0.0.1:${(previous.address() as AddressInfo).port}/`);
+  expect(await close({ id: connection.id })).toMatchObject({ ok: true });
+  await expect.poll(other.address).toBe('');
 });
 
 it('reports data that went back between two runs, also after an edit, until it is accepted', async () => {

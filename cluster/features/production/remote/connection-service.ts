@@ -276,22 +276,27 @@ export class ConnectionService implements ConnectionSource {
   async #closeInOtherProcess(id: string): Outcome<null> {
     const instance = this.#find(id);
     if (instance === undefined || instance.pid === process.pid) return ok(null);
-    const { url, token } = instance;
-    const limits = { connectTimeoutMs: otherProcessTimeoutMs, commandTimeoutMs: otherProcessTimeoutMs };
-    const client = await connectConsole({ url, token, ...limits, revive: restoreMessages });
-    if (!client.ok)
-      return fail(
-        apiFailure('operationFailed', remoteMessages.consoleUnresponsive({ problem: client.error.why })),
-      );
-    const result = await client.value.command('connection.close', { id });
-    client.value.close();
-    return result;
+    const closed = await requestClose(instance, id);
+    // That process may just have followed an edit, which replaces its console.
+    return closed.ok || this.#find(id)?.url === instance.url ? closed : this.#closeInOtherProcess(id);
   }
 
   #find(id: string, instances = readInstances(this.#options.instancesFolder)): Instance | undefined {
     // While a connection is reopened, the previous instance briefly remains listed.
     return instances.findLast(({ connection }) => connection === id);
   }
+}
+
+async function requestClose({ url, token }: Instance, id: string): Outcome<null> {
+  const limits = { connectTimeoutMs: otherProcessTimeoutMs, commandTimeoutMs: otherProcessTimeoutMs };
+  const client = await connectConsole({ url, token, ...limits, revive: restoreMessages });
+  if (!client.ok)
+    return fail(
+      apiFailure('operationFailed', remoteMessages.consoleUnresponsive({ problem: client.error.why })),
+    );
+  const result = await client.value.command('connection.close', { id });
+  client.value.close();
+  return result;
 }
 
 const accessOf = ({ servers, login, tls, ssh }: ConnectionSettings) => ({
