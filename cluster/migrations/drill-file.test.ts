@@ -19,6 +19,8 @@ preparation:
   - { command: member.start, with: { member: $preview.<scan|survey>.recommended } }
   - command: fault.inject
     with: { fault: { kind: <disruptApply|spoilApply>, <mode|how>: skip }, target: $two }
+  - { command: fault.inject, with: { fault: { kind: deleteFiles, <files|what>: snapshots }, target: $two }, as: lost }
+  - { command: znode.create, with: { path: /a, mode: persistent, data: $lost.request.fault.<files|what> } }
 method:
   - fault: { kind: <addInvalidMember|misuseMembership>, <mode|how>: <duplicate|twice> }
     target: $one
@@ -83,7 +85,7 @@ it('rejects each old name in format 2', () => {
     return readDrill(`format: 2${text}`, 'my.yaml').ok ? name : [];
   });
   // The fields of a saved result are known only when the drill runs.
-  expect(accepted).toEqual(['survey']);
+  expect(accepted).toEqual(['survey', 'what']);
 });
 
 it('leaves texts, variable names and znode values unchanged', () => {

@@ -1,6 +1,7 @@
 /** The formats of a drill file. Format 1 has no number, and accepts each name in two spellings. */
 
 import * as old from './former-names.ts';
+import { isMapping, type Mapping } from './mapping.ts';
 import type { StoredKind } from './migrate.ts';
 import { type Names, renamed, renamer } from './rename.ts';
 
@@ -24,13 +25,26 @@ const resultFields: Names = {
   words: 'lastOutput',
 };
 
+function savingSteps(value: unknown): readonly Mapping[] {
+  if (isMapping(value) && typeof value['as'] === 'string') return [value];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(savingSteps) : [];
+}
+
+/** A result repeats the fault of its step, and the kind of that fault decides what `what` is called. */
+function fieldsSavedBy(step: Mapping): Names {
+  const fault = isMapping(step['with']) ? step['with']['fault'] : undefined;
+  const kind = isMapping(fault) ? renamed(old.faultKinds, String(fault['kind'])) : '';
+  return { ...resultFields, ...old.commandFields.find(([owners]) => owners.includes(kind))?.[1] };
+}
+
 /** Only the variables that a step has saved have fields. */
 function inSavedResults(file: unknown): (text: string) => string {
-  const saved = new Set([...JSON.stringify(file ?? null).matchAll(/"as":"(\w+)"/g)].map(([, name]) => name));
+  const saved = new Map(savingSteps(file).map((step) => [step['as'], fieldsSavedBy(step)]));
   return (text) =>
-    text.replace(/\$([a-z][A-Za-z0-9]*)((?:\.[A-Za-z0-9]+)+)/g, (variable, name: string, path: string) =>
-      saved.has(name) ? `$${name}${path.replace(/\w+/g, (field) => renamed(resultFields, field))}` : variable,
-    );
+    text.replace(/\$([a-z][A-Za-z0-9]*)((?:\.[A-Za-z0-9]+)+)/g, (variable, name: string, path: string) => {
+      const fields = saved.get(name);
+      return fields === undefined ? variable : `$${name}${path.replace(/\w+/g, (it) => renamed(fields, it))}`;
+    });
 }
 
 const withPresentNames = (file: unknown) =>
