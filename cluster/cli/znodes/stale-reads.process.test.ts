@@ -1,4 +1,5 @@
 /** Every command that reads from a read-only server says so. */
+
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { repositoryRoot } from '#build/make.js';
@@ -8,6 +9,7 @@ import {
   type ScriptedServer,
   startScriptedServer,
 } from '#client/testing/scripted-server.ts';
+import { srvrText } from '#features/production/remote/testing/word-server.ts';
 import { MusterHome } from '#verify/e2e/testing/muster-process.ts';
 
 let stale: ScriptedServer;
@@ -19,6 +21,7 @@ beforeAll(async () => {
     script: (call) =>
       call.request.kind === 'sync' ? { kind: 'error', error: 'notReadOnly' } : emptyZnodes(call),
     handshake: (_number, acceptsReadOnly) => (acceptsReadOnly ? grant({ readOnly: true }) : 'close'),
+    srvr: srvrText('read-only'),
   });
   current = await startScriptedServer({
     script: emptyZnodes,

@@ -140,6 +140,8 @@ export const emptyZnodes: Script = ({ request }) => {
       return { kind: 'data', data: new Uint8Array(0), stat: emptyStat };
     case 'getAcl':
       return { kind: 'acl', acl: openAcl, stat: emptyStat };
+    case 'whoAmI':
+      return { kind: 'identities', identities: [] };
     case 'getChildren':
       return { kind: 'children', names: [], stat: request.withStat ? emptyStat : null };
     default:
