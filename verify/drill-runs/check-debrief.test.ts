@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { assert, expect, it } from 'vitest';
 import { drillOnEngine } from '#drills/engines.ts';
+import { describeCondition } from '#drills/run/describe-condition.ts';
 import { planRun } from '#drills/run/plan.ts';
 import { describeReference } from '#drills/run/record.ts';
 import { evaluateRun } from '#drills/scoring/evaluate-run.ts';
@@ -30,7 +31,7 @@ it('finds early evidence, a raw identifier and a par beyond the limit', () => {
   ]);
 });
 
-it('describes every reference solution in words, although its script has not run', {
+it('describes every reference solution and expected finding in words, although no script has run', {
   tags: ['slow'],
   timeout: 120_000,
 }, () => {
@@ -59,7 +60,10 @@ it('describes every reference solution in words, although its script has not run
       // The preparation saves this result in every run.
       variables.set('backup', { name: 'nightly' });
       const steps = describeReference({ plan: plan.value, variables }, observationWith());
-      return rawIdentifiers(JSON.stringify(steps)).map((name) => `${drill.id}: ${name}`);
+      const findings = drill.success.filter(({ probe }) => probe === 'findings').map(describeCondition);
+      return rawIdentifiers(JSON.stringify([...steps, ...findings.map(String)])).map(
+        (name) => `${drill.id}: ${name}`,
+      );
     });
   expect(drills).not.toEqual([]);
   expect(found).toEqual([]);

@@ -1,6 +1,6 @@
 /** Describes a success check, with its variables resolved, in plain language: exactly, or without its repair. */
 
-import type { DisplayText } from '#i18n/message.ts';
+import { type DisplayText, termText } from '#i18n/message.ts';
 import { applicationMessages } from '#i18n/messages/application.en.ts';
 import { conditionMessages } from '#i18n/messages/condition.en.ts';
 import { zookeeperDrillsMessages } from '#i18n/messages/zookeeper-drills.en.ts';
@@ -26,7 +26,7 @@ const descriptions: Readonly<Record<string, DisplayText | ((params: Params) => D
   'settingsApplied = true': conditionMessages.settingsApplied,
   'silentLinks max 0': conditionMessages.linksUp,
   'faults = 0': conditionMessages.causeRepaired,
-  'findings excludes': conditionMessages.findingCleared,
+  'findings excludes': ({ value }) => conditionMessages.findingCleared({ value: termText(value) }),
   'latency max': conditionMessages.latency,
   'slowdown max': conditionMessages.slowdown,
   'writeGap max': conditionMessages.writeGap,

@@ -16,7 +16,7 @@ export const conditionMessages = defineMessages('condition', {
   settingsApplied: 'All members use the current settings',
   linksUp: 'All links between members work',
   causeRepaired: 'The root cause has been repaired',
-  findingCleared: 'The doctor no longer reports `{value}`',
+  findingCleared: 'The doctor no longer reports the finding "{value}"',
   latency: 'Latency is at most {value} ms',
   slowdown: 'Latency is at most {value} times its normal value',
   writeGap: 'Writes never stop for more than {value} ms',

@@ -17,7 +17,7 @@ export const condition: Translation<typeof conditionMessages> = {
   settingsApplied: '所有成员均使用当前设置',
   linksUp: '成员之间的链路全部正常',
   causeRepaired: '根因已修复',
-  findingCleared: '诊断不再报告 `{value}`',
+  findingCleared: '诊断不再报告“{value}”',
   latency: '延迟不超过 {value} 毫秒',
   slowdown: '延迟不超过正常值的 {value} 倍',
   writeGap: '写入中断从未超过 {value} 毫秒',

@@ -29,6 +29,9 @@ export const englishTerms: Readonly<Record<string, string>> = {
   notResponding: 'not responding',
   noLeader: 'no leader',
   noQuorum: 'no quorum',
+  clockSkew: 'clock skew',
+  removedMemberRunning: 'removed member still running',
+  sessionsExpiring: 'sessions expiring',
   unverified: 'unconfirmed',
   // Steps of a membership change.
   handOver: 'transfer leadership',
