@@ -15,7 +15,15 @@ it.skipIf(!hasChromium)(
   { tags: ['exhaustive', 'posix'], timeout: 300_000 },
   async () => {
     const folder = mkdtempSync(join(tmpdir(), 'muster-dev-'));
-    for (const name of ['build', 'cluster', 'electron', 'renderer', 'package.json', 'tsconfig.json'])
+    for (const name of [
+      'build',
+      'cluster',
+      'electron',
+      'renderer',
+      'verify',
+      'package.json',
+      'tsconfig.json',
+    ])
       cpSync(join(repositoryRoot, name), join(folder, name), { recursive: true });
     symlinkSync(join(repositoryRoot, 'node_modules'), join(folder, 'node_modules'));
     const dev = spawn('npm', ['run', '-s', 'dev', '--', '--no-open', '--json', '--client-port', '0'], {
