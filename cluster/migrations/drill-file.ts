@@ -30,7 +30,7 @@ function savingSteps(value: unknown): readonly Mapping[] {
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(savingSteps) : [];
 }
 
-/** A result repeats the fault of its step, and the kind of that fault decides what `what` is called. */
+/** A saved result includes the step's fault. The new name of the field `what` depends on the kind of that fault. */
 function fieldsSavedBy(step: Mapping): Names {
   const fault = isMapping(step['with']) ? step['with']['fault'] : undefined;
   const kind = isMapping(fault) ? renamed(old.faultKinds, String(fault['kind'])) : '';

@@ -22,7 +22,7 @@ import { pastedPasswordError } from './pasted-passwords.ts';
 const connectionsMax = 200;
 /** Enough for the maximum number of connections with the longest settings. */
 const fileBytesMax = 16 * 1024 * 1024;
-/** The user is printed and sent to the console, so a `user:password` that was typed into the file is refused. */
+/** Rejects a user name of the form `user:password`, because user names are displayed. */
 const storedConnection = connectionView.refine(({ login }) => !login?.user.includes(':'), {
   path: ['login', 'user'],
   ...withMessage(accessMessages.pastedPassword({ field: accessMessages.fieldUser })),

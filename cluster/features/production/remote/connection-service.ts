@@ -277,7 +277,7 @@ export class ConnectionService implements ConnectionSource {
     const instance = this.#find(id);
     if (instance === undefined || instance.pid === process.pid) return ok(null);
     const closed = await requestClose(instance, id);
-    // That process may just have followed an edit, which replaces its console.
+    // The other process restarts its console after an edit, so retry if the address has changed.
     return closed.ok || this.#find(id)?.url === instance.url ? closed : this.#closeInOtherProcess(id);
   }
 
