@@ -49,7 +49,9 @@ describe.each(['linux', 'darwin', 'win32'] as const)('the menu on %s', (platform
   it("opens the page's screens, help and the data folder", () => {
     const { items, calls } = build('en');
     for (const item of items) (item.click as (() => void) | undefined)?.();
-    expect(calls).toEqual(expect.arrayContaining(['screen:znodes', 'tour', 'shortcuts', 'openDataFolder']));
+    expect(calls).toEqual(
+      expect.arrayContaining(['screen:znodes', 'glossary', 'tour', 'shortcuts', 'openDataFolder']),
+    );
     expect(items.find(({ id }) => id === 'znodes')?.accelerator).toBe('CmdOrCtrl+2');
     expect(items.find(({ id }) => id === 'drills')?.enabled).toBe(false);
   });

@@ -99,6 +99,7 @@ export function menuTemplate(options: MenuOptions): Item[] {
       role: 'help',
       label: messages.help,
       submenu: [
+        command('glossary', 'glossary'),
         command('tour', 'tour'),
         command('shortcuts', 'shortcuts'),
         separator,

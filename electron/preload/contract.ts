@@ -44,7 +44,7 @@ export interface PathRequest {
 }
 
 /** Menu items handled by the page: a help overlay, or an entry of the sidebar, such as `screen:znodes`. */
-export type MenuCommand = 'tour' | 'shortcuts' | `screen:${string}`;
+export type MenuCommand = 'glossary' | 'tour' | 'shortcuts' | `screen:${string}`;
 
 /** `window.musterDesktop`; undefined in a browser. */
 export type DesktopBridge = {

@@ -31,6 +31,8 @@ describe.skipIf(!hasChromium)('the experiments', () => {
     await untilLoaded(page);
     // An overloaded machine can cause an election, whose explanation adds these controls.
     const controls = (await visibleControls(page))
+      // A term takes the focus only to show its meaning.
+      .filter(({ name }) => !name.startsWith('span '))
       .filter(({ name }) => !/Step through it|Details|^div ".*Writes stopped/.test(name))
       // A tab list and a radio group count once, like a select. A DOM test fixes the links of the sidebar.
       .filter(

@@ -3,6 +3,7 @@ import { createContext, type ReactNode, useContext, useEffect, useMemo, useState
 import { defaultEngine, type EngineName } from '#api/engine/engines.ts';
 import { type MessageCatalogue, renderText } from '#i18n/message.ts';
 import { type Localize, loadCatalogue, loadedBundle } from './catalogues.ts';
+import type { Glossary } from './glossary/glossary.en.ts';
 import { type Language, languageTags } from './language.ts';
 import { adaptTemplates, createTranslate, defaultCommand, type Translate } from './translate.ts';
 
@@ -13,6 +14,7 @@ interface LanguageContextValue {
   readonly engine: EngineName;
   readonly command: string;
   readonly t: Translate;
+  readonly glossary: Glossary;
   readonly serverCatalogue: MessageCatalogue | undefined;
 }
 
@@ -52,6 +54,7 @@ export function LanguageProvider(props: {
             engine,
             command,
             t: createTranslate(language, bundle.catalogue, engine, command),
+            glossary: bundle.glossary,
             serverCatalogue: bundle.serverCatalogue,
           },
     [language, bundle, engine, command],
@@ -93,6 +96,10 @@ export function useLocalize(engine?: EngineName): Localize {
 /** The engine whose terms the messages use. */
 export function useEngine(): EngineName {
   return useLanguageContext().engine;
+}
+
+export function useGlossary(): Glossary {
+  return useLanguageContext().glossary;
 }
 
 export function useLanguage(): Language {

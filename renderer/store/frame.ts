@@ -53,6 +53,8 @@ export interface FrameState {
   readonly runbook: RunbookLocation | null;
   /** A member operation that is waiting for confirmation. */
   readonly pendingOperation: { readonly operation: MemberOperation; readonly member: number } | null;
+  /** The text that the glossary is searched for. Null if the help is closed. */
+  readonly help: string | null;
   readonly connections: ConnectionsDialog | null;
   /** 0-based tour step; null if the tour is not running. */
   readonly tour: number | null;
@@ -72,6 +74,7 @@ export const initialFrame: FrameState = {
   traffic: null,
   runbook: null,
   pendingOperation: null,
+  help: null,
   connections: null,
   tour: null,
   eventsOpenedOn: [],

@@ -24,11 +24,17 @@ interface WriteProps {
 }
 
 type ButtonProps = ComponentProps<'button'> &
-  WriteProps & { readonly tone?: Tone; readonly icon?: ReactNode };
+  WriteProps & {
+    readonly tone?: Tone;
+    readonly icon?: ReactNode;
+    /** The tooltip while the button is available. */
+    readonly hint?: string | null;
+  };
 
 export function Button({
   tone = 'plain',
   icon,
+  hint,
   className,
   children,
   changes = false,
@@ -47,7 +53,11 @@ export function Button({
       {children}
     </button>
   );
-  return changes || unavailable !== undefined ? <Tooltip text={blockedReason}>{button}</Tooltip> : button;
+  return changes || unavailable !== undefined || hint !== undefined ? (
+    <Tooltip text={blockedReason ?? hint ?? null}>{button}</Tooltip>
+  ) : (
+    button
+  );
 }
 
 /** `aria-disabled` keeps the button focusable, so keyboard and screen reader users can get the reason. */

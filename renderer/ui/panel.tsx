@@ -5,6 +5,8 @@ import { ErrorBoundary } from './error-boundary.tsx';
 
 export function Panel(props: {
   readonly title: string;
+  /** Shown in place of the title's plain text. */
+  readonly heading?: ReactNode;
   readonly aside?: ReactNode;
   readonly className?: string;
   readonly children: ReactNode;
@@ -18,7 +20,7 @@ export function Panel(props: {
       )}
     >
       <header className="flex h-9 shrink-0 items-center justify-between gap-3 px-3">
-        <h2 className="shrink-0 text-sm font-semibold whitespace-nowrap">{props.title}</h2>
+        <h2 className="shrink-0 text-sm font-semibold whitespace-nowrap">{props.heading ?? props.title}</h2>
         {props.aside}
       </header>
       <ErrorBoundary>{props.children}</ErrorBoundary>

@@ -21,7 +21,7 @@ export function Tooltip(props: { readonly text: string | null; readonly children
         <Radix.Content
           sideOffset={4}
           collisionPadding={8}
-          className="z-50 max-w-72 rounded-md bg-ink px-2 py-1 text-xs text-canvas shadow-overlay"
+          className="z-50 max-w-72 rounded-md bg-ink px-2 py-1 text-xs whitespace-pre-line text-canvas shadow-overlay"
         >
           {props.text}
         </Radix.Content>

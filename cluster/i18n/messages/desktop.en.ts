@@ -28,6 +28,7 @@ export const desktopMessages = defineMessages('desktop', {
   zoomOut: 'Zoom Out',
   togglefullscreen: 'Full Screen',
   minimize: 'Minimize',
+  glossary: 'Help and Glossary',
   tour: 'Take the Tour',
   shortcuts: 'Keyboard Shortcuts',
   licences: 'Third-Party Licences',

@@ -29,6 +29,7 @@ export const desktop: Translation<typeof desktopMessages> = {
   zoomOut: '缩小',
   togglefullscreen: '全屏',
   minimize: '最小化',
+  glossary: '帮助与术语表',
   tour: '功能导览',
   shortcuts: '键盘快捷键',
   licences: '第三方许可证',

@@ -37,7 +37,7 @@ export const en = {
     'No fault was injected, because a member stopped working while the traffic started. Repair it and try again.',
 
   'outcome.title': 'What happened',
-  'outcome.empty': 'Nothing has failed yet',
+  'outcome.empty': 'Nothing has failed yet. Choose what to break.',
   'outcome.stepThrough': 'Step through it',
   'outcome.failure': 'Failure',
   'outcome.recorded':
@@ -80,13 +80,13 @@ export const en = {
   'sample.removed': 'Removed {path}',
 
   'overview.summary':
-    'Member {member} leads, and commits a write once {majority} of {total} voters have stored it.',
+    'Member {member} is the leader. It sends each write to the followers as an entry, and commits it once a quorum has stored it: {majority} of {total} voters.',
   'overview.legend.vote': 'vote',
   'member.moreActions': 'More actions',
   'member.fewerActions': 'Fewer actions',
   'experiment.traffic': 'Traffic',
+  'experiment.chooseTraffic': 'Choose the traffic of the experiments',
   'experiment.repair': 'Repair',
-  'outcome.invitation': 'Run an experiment above, or select a member to stop it.',
   'outcome.firstDrill': 'Take the first drill',
   'account.title': 'The failure at {time}',
   'account.details': 'Details',

@@ -33,7 +33,7 @@ export const zh = {
   'experiment.cancelled': '流量启动期间有成员停止工作，因此没有注入故障。请修复后重试。',
 
   'outcome.title': '故障概况',
-  'outcome.empty': '尚未发生故障',
+  'outcome.empty': '尚未发生故障，请选择一个实验',
   'outcome.stepThrough': '逐步查看',
   'outcome.failure': '故障',
   'outcome.recorded': '这些事件由成员记录。稳定的复制和重复的尝试已省略。',
@@ -71,13 +71,14 @@ export const zh = {
   'sample.added': '已添加 {path}',
   'sample.removed': '已移除 {path}',
 
-  'overview.summary': '成员 {member} 是领导者，写入在 {total} 个投票成员中的 {majority} 个落盘后即提交。',
+  'overview.summary':
+    '成员 {member} 是领导者。它把每次写入作为条目发给跟随者，达到法定人数（{total} 个投票成员中的 {majority} 个）落盘后即提交。',
   'overview.legend.vote': '投票',
   'member.moreActions': '更多操作',
   'member.fewerActions': '收起',
   'experiment.traffic': '流量',
+  'experiment.chooseTraffic': '选择实验的流量',
   'experiment.repair': '修复',
-  'outcome.invitation': '可在上方运行实验，或点击成员将其停止。',
   'outcome.firstDrill': '开始第一个演练',
   'account.title': '{time} 的故障',
   'account.details': '详情',

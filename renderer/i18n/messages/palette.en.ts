@@ -1,4 +1,4 @@
-/** English messages for the command palette and the tour. */
+/** English messages for the command palette, the help and the tour. */
 export const en = {
   'palette.placeholder': 'Search screens, commands, members, drills, settings or /paths',
   'palette.help': '↑ ↓ to select, Enter to run, / for znode paths',
@@ -22,6 +22,16 @@ export const en = {
   'palette.group.settings': 'Settings',
   'palette.group.runbook': 'Runbook',
   'palette.group.znodes': 'Znodes',
+  'palette.group.help': 'Help',
+  'help.title': 'Help and glossary',
+  'help.purpose':
+    'Muster runs a ZooKeeper-compatible ensemble for you to break and recover; each member stores the same tree of znodes, where applications keep configuration and locks.',
+  'help.purpose@zookeeper':
+    'Muster runs an Apache ZooKeeper ensemble for you to break and recover; each member stores the same tree of znodes, where applications keep configuration and locks.',
+  'help.manual':
+    'The manual begins at `docs/README.md` in the source of Muster, and `muster --help` lists the commands.',
+  'help.find': 'Find a term',
+  'help.noTerm': 'The glossary has no such term.',
   'notice.backup': 'Take a backup',
   'tour.show': 'Show the tour',
 

@@ -1,4 +1,4 @@
-/** Simplified Chinese messages for the command palette and the tour. */
+/** Simplified Chinese messages for the command palette, the help and the tour. */
 import type { Translation } from '#i18n/template.ts';
 import type { en } from './palette.en.ts';
 
@@ -25,6 +25,15 @@ export const zh = {
   'palette.group.settings': '设置',
   'palette.group.runbook': '运维手册',
   'palette.group.znodes': 'Znode',
+  'palette.group.help': '帮助',
+  'help.title': '帮助与术语表',
+  'help.purpose':
+    'Muster 在本机运行一个兼容 ZooKeeper 的集群，供你练习破坏与恢复；每个成员都保存同一棵 znode 树，应用的配置和锁就存放在其中。',
+  'help.purpose@zookeeper':
+    'Muster 在本机运行一个 Apache ZooKeeper 集群，供你练习破坏与恢复；每个成员都保存同一棵 znode 树，应用的配置和锁就存放在其中。',
+  'help.manual': '手册从 Muster 源码中的 `docs/README.md` 开始，`muster --help` 可列出所有命令。',
+  'help.find': '查找术语',
+  'help.noTerm': '术语表中没有这个术语。',
   'notice.backup': '创建备份',
   'tour.show': '显示导览',
 

@@ -42,7 +42,8 @@ export function DesktopIntegration() {
     void desktopBridge()?.setPageState(JSON.parse(pageState));
   }, [pageState]);
   const runCommand = useEffectEvent((command: MenuCommand) => {
-    if (command === 'tour') dispatch({ kind: 'frame.changed', change: { tour: 0 } });
+    if (command === 'glossary') dispatch({ kind: 'frame.changed', change: { help: '' } });
+    else if (command === 'tour') dispatch({ kind: 'frame.changed', change: { tour: 0 } });
     else if (command === 'shortcuts') runShortcut('everywhere.shortcuts');
     else entries.find(({ parent }) => command === `screen:${parent}`)?.open?.();
   });

@@ -7,6 +7,7 @@ import { useOperations } from '../shared/context/operations-context.tsx';
 const ShortcutsSheet = lazy(async () => ({
   default: (await import('./shortcuts-sheet.tsx')).ShortcutsSheet,
 }));
+const HelpDialog = lazy(async () => ({ default: (await import('./help-dialog.tsx')).HelpDialog }));
 const Tour = lazy(async () => ({ default: (await import('./tour.tsx')).Tour }));
 const ConfirmWrites = lazy(async () => ({
   default: (await import('../clusters-screen/connections/confirm-writes.tsx')).ConfirmWrites,
@@ -19,6 +20,7 @@ export function LazyOverlays() {
   const { dispatch, confirmWrites } = useOperations();
   const shortcutsOpen = useSelect((state) => state.shortcutsOpen);
   const connections = useSelect((state) => state.frame.connections);
+  const help = useSelect((state) => state.frame.help);
   const isTouring = useSelect((state) => state.frame.tour !== null);
   const isPaletteOpen = useSelect((state) => state.frame.palette);
   const hasPendingWrites = useSelect((state) => state.pendingWrites.length > 0);
@@ -33,6 +35,11 @@ export function LazyOverlays() {
       {shortcutsOpen && (
         <DialogBoundary onClose={() => dispatch({ kind: 'shortcuts.toggled', open: false })}>
           <ShortcutsSheet />
+        </DialogBoundary>
+      )}
+      {help !== null && (
+        <DialogBoundary onClose={() => dispatch({ kind: 'frame.changed', change: { help: null } })}>
+          <HelpDialog search={help} />
         </DialogBoundary>
       )}
       {hasPendingWrites && (

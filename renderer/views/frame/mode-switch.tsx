@@ -1,5 +1,5 @@
 /** The switch between manual recovery and the autopilot. */
-import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import { useGlossary, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectIsAutopilotOn } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Segmented } from '#renderer/ui/segmented.tsx';
@@ -8,6 +8,7 @@ import type { CommandHandle } from '../shared/commands/use-command.ts';
 /** The caller shows the error of `setting`. */
 export function ModeSwitch({ setting }: { readonly setting: CommandHandle<'autopilot.set'> }) {
   const t = useTranslate();
+  const { autopilot } = useGlossary();
   return (
     <Segmented
       label={t('mode.label')}
@@ -15,7 +16,7 @@ export function ModeSwitch({ setting }: { readonly setting: CommandHandle<'autop
       changes
       choices={[
         { value: 'manual', label: t('mode.manual') },
-        { value: 'autopilot', label: t('mode.autopilot') },
+        { value: 'autopilot', label: t('mode.autopilot'), hint: autopilot.meaning },
       ]}
       onChoose={(chosen) => void setting.send({ policy: null, on: chosen === 'autopilot' })}
     />

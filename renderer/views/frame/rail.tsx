@@ -1,5 +1,6 @@
-/** The sidebar: the screens of the open ensemble, the destinations that every console has, and the terminal. */
-import { ChevronDown, ChevronUp, type LucideIcon, SquareTerminal } from 'lucide-react';
+/** The sidebar: the screens of the open ensemble, the destinations that every console has, the terminal and the help. */
+
+import { ChevronDown, ChevronUp, CircleHelp, type LucideIcon, SquareTerminal } from 'lucide-react';
 import type { ComponentProps } from 'react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { routeHash } from '#renderer/store/route.ts';
@@ -8,6 +9,8 @@ import { useSelect } from '#renderer/store/store-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { Tooltip } from '#renderer/ui/tooltip.tsx';
 import { useCan } from '../shared/capabilities/use-can.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { TermsTooltip } from '../shared/text/term.tsx';
 import { screenViews } from './screen-views.ts';
 import { useLastTerminalTab, useOpenTerminal } from './terminal/use-open-terminal.ts';
 import { type SidebarEntry, useSidebarEntries } from './use-navigation.ts';
@@ -21,6 +24,7 @@ const itemClass = classNames(
 
 export function Rail() {
   const t = useTranslate();
+  const { dispatch } = useOperations();
   const entries = useSidebarEntries();
   const purpose = useSelect((state) => state.run.facts?.purpose);
   // The panel needs the width.
@@ -50,6 +54,12 @@ export function Rail() {
       </ul>
       <div className="mt-auto border-t border-line pt-1">
         <TerminalButton />
+        <RailButton
+          icon={CircleHelp}
+          onClick={() => dispatch({ kind: 'frame.changed', change: { help: '' } })}
+        >
+          {t('palette.group.help')}
+        </RailButton>
         <ul>{itemsOf('bottom')}</ul>
       </div>
     </nav>
@@ -69,14 +79,16 @@ function Entry({ entry: { parent, label, route, isHere, open } }: { readonly ent
       </Tooltip>
     );
   return (
-    <a
-      href={routeHash(route)}
-      aria-current={isCurrent ? 'page' : undefined}
-      className={classNames(itemClass, isCurrent ? 'bg-accent-soft text-accent' : 'text-ink-2')}
-    >
-      <Icon size="1rem" className="shrink-0" aria-hidden />
-      {t(label)}
-    </a>
+    <TermsTooltip label={t(label)}>
+      <a
+        href={routeHash(route)}
+        aria-current={isCurrent ? 'page' : undefined}
+        className={classNames(itemClass, isCurrent ? 'bg-accent-soft text-accent' : 'text-ink-2')}
+      >
+        <Icon size="1rem" className="shrink-0" aria-hidden />
+        {t(label)}
+      </a>
+    </TermsTooltip>
   );
 }
 

@@ -26,6 +26,7 @@ import { useCan } from '../shared/capabilities/use-can.ts';
 import { useOperations } from '../shared/context/operations-context.tsx';
 import { TopBarStep } from '../shared/next-step/top-bar-step.tsx';
 import { useShortcut } from '../shared/shortcuts/use-shortcut.ts';
+import { TextWithTerms } from '../shared/text/term.tsx';
 import { AppearanceMenu } from './appearance-menu.tsx';
 import { ConnectionState } from './connection-state.tsx';
 import { EnsembleBadge } from './ensemble-badge.tsx';
@@ -69,7 +70,7 @@ export function TopBar() {
                 ensemble.engine === defaultEngine ? '@max-6xl:hidden' : '@max-4xl:hidden',
               )}
             >
-              {ensemble.engine} {ensemble.engineVersion}
+              <TextWithTerms text={ensemble.engine} /> {ensemble.engineVersion}
             </span>
           )}
         </h1>

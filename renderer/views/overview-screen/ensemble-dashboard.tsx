@@ -11,6 +11,7 @@ import { Panel } from '#renderer/ui/panel.tsx';
 import { useOperations } from '../shared/context/operations-context.tsx';
 import { useIsReplay } from '../shared/context/replay-context.tsx';
 import { LogStrips } from '../shared/log-strips/log-strips.tsx';
+import { Term } from '../shared/text/term.tsx';
 import { EnsembleDiagram } from './ensemble-diagram.tsx';
 import { RingAndAccount } from './overview-layout.tsx';
 
@@ -22,6 +23,7 @@ export function EnsembleDashboard({ aside }: { readonly aside: ReactNode }) {
   const ring = (
     <Panel
       title={t('overview.diagram')}
+      heading={<Term name="ensemble" />}
       aside={!isPast && <ConnectString connect={ensemble.connect} />}
       className={classNames(isPast && 'border-warn')}
     >

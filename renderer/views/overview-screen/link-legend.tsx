@@ -6,6 +6,7 @@ import type { LabelKey } from '#renderer/i18n/translate.ts';
 import { selectQuery } from '#renderer/store/queries.ts';
 import { selectIsUnassisted } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
+import { TextWithTerms } from '../shared/text/term.tsx';
 import type { Link, LinkState } from './links.ts';
 
 interface Sample {
@@ -85,7 +86,9 @@ export function LinkLegend(props: {
             />
             {stops === true && <line x1="15" x2="15" y1="1" y2="9" stroke={stroke} strokeWidth="2" />}
           </svg>
-          {t(label)}
+          <span>
+            <TextWithTerms text={t(label)} />
+          </span>
         </li>
       ))}
       {clientSamples

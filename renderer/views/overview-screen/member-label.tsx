@@ -1,10 +1,12 @@
 /** A member's label in the diagram: role, problem, commit index and fsync latency. */
+
 import type { MemberView } from '#api/ensemble/ensemble.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectEngine } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { lagWarningThreshold } from '../shared/member-display/lag-figure.tsx';
 import { conditionLabels, isCurrent, type MemberCondition } from '../shared/member-display/member-state.ts';
+import { TermsTooltip } from '../shared/text/term.tsx';
 import { useAge } from '../shared/text/use-age.ts';
 import { useFormats } from '../shared/text/use-formats.ts';
 import { labelledPosition } from './lag.ts';
@@ -67,18 +69,21 @@ export function DiscLabel(
       paintOrder="stroke"
       transform={`translate(${position.x + offset.x} ${position.y + offset.y})`}
     >
-      <text fill={tones[condition]} fontWeight="600">
-        {title}
-      </text>
-      {lines.map(({ text, isBad }, index) => (
-        <text
-          key={text}
-          y={`${(index + 1) * 1.35}em`}
-          fill={isBad ? 'var(--warn)' : 'var(--ink-3)'}
-          fontWeight={isBad ? 600 : 400}
-        >
-          {text}
+      <TermsTooltip label={title}>
+        <text fill={tones[condition]} fontWeight="600">
+          {title}
         </text>
+      </TermsTooltip>
+      {lines.map(({ text, isBad }, index) => (
+        <TermsTooltip key={text} label={text}>
+          <text
+            y={`${(index + 1) * 1.35}em`}
+            fill={isBad ? 'var(--warn)' : 'var(--ink-3)'}
+            fontWeight={isBad ? 600 : 400}
+          >
+            {text}
+          </text>
+        </TermsTooltip>
       ))}
     </g>
   );

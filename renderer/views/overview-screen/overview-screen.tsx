@@ -44,7 +44,7 @@ function Overview() {
   return (
     <OverviewLayout>
       {pastMs !== null && <OverviewBanner replay={replay} atMs={pastMs} />}
-      {pastMs === null && isPractice && <ExperimentsBar />}
+      {pastMs === null && isPractice && <ExperimentsBar account={account} />}
       {!isCompact && (
         <ReplayView replay={replay} hasLiveState>
           <EnsembleDashboard

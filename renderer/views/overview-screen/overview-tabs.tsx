@@ -1,4 +1,5 @@
 /** The lower part of the Overview: the timeline, with the tables as tabs beside it. */
+
 import { type ReactNode, useMemo, useState } from 'react';
 import { isChartAnnotation } from '#api/history/events.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
@@ -9,6 +10,7 @@ import { type Tab, Tabs } from '#renderer/ui/tabs.tsx';
 import { EventsTab } from '../frame/events/events-drawer.tsx';
 import { PlaybackControls } from '../shared/replay/playback-controls.tsx';
 import type { Replay } from '../shared/replay/use-replay.ts';
+import { useMeanings } from '../shared/text/term.tsx';
 import { useFormats } from '../shared/text/use-formats.ts';
 import { EnsembleTimeline, ZoomButtons } from '../shared/timeline/ensemble-timeline.tsx';
 import type { FailureTimeline } from '../shared/timeline/use-timeline.ts';
@@ -18,6 +20,7 @@ import { useZoom } from '../shared/timeline/use-zoom.ts';
 const liveThresholdMs = 300;
 
 export interface OverviewTab extends Tab<string> {
+  readonly label: string;
   /** Shown at the end of the tab bar. */
   readonly tools?: ReactNode;
 }
@@ -39,6 +42,7 @@ export function OverviewTabs(props: {
 }) {
   const t = useTranslate();
   const store = useStore();
+  const meaningsOf = useMeanings();
   const { clock } = useFormats();
   const { fitted, replay, tables, recorded, isFilling = false } = props;
   const cursorMs = replay?.shownAtMs ?? replay?.atMs ?? null;
@@ -88,7 +92,7 @@ export function OverviewTabs(props: {
       <Tabs
         label={t('lanes.tabs')}
         value={shown.value}
-        tabs={tabs}
+        tabs={tabs.map((entry) => ({ ...entry, hint: meaningsOf(entry.label) }))}
         onChoose={setTab}
         aside={
           <div className="flex min-w-0 items-center gap-2">

@@ -7,6 +7,7 @@ import type { Translate } from '#renderer/i18n/translate.ts';
 import { leaderTerm } from '#renderer/store/leader-term.ts';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { conditionOf } from '../shared/member-display/member-state.ts';
+import { TextWithTerms } from '../shared/text/term.tsx';
 import { useAge } from '../shared/text/use-age.ts';
 import { useFormats } from '../shared/text/use-formats.ts';
 import type { Vote } from './links.ts';
@@ -31,7 +32,9 @@ export function TermStatus(props: {
   if (layout.termPosition === 'corner') {
     return (
       <p className="pointer-events-none absolute top-0 left-1 flex items-baseline gap-2 text-sm">
-        <span className="text-ink-3">{t('overview.term')}</span>
+        <span className="text-ink-3">
+          <TextWithTerms text={t('overview.term')} />
+        </span>
         <span className="text-lg font-semibold">{count(leaderTerm(ensemble))}</span>
         {layout.labels !== 'tag' && <span className={classNames('font-medium', color)}>{status}</span>}
       </p>
@@ -42,7 +45,9 @@ export function TermStatus(props: {
       className="pointer-events-none absolute flex w-32 -translate-x-1/2 -translate-y-1/2 flex-col items-center text-center"
       style={{ left: layout.centre.x, top: layout.centre.y }}
     >
-      <span className="text-xs text-ink-3">{t('overview.term')}</span>
+      <span className="text-xs text-ink-3">
+        <TextWithTerms text={t('overview.term')} />
+      </span>
       <span className="text-[1.75rem] leading-8 font-semibold">{count(leaderTerm(ensemble))}</span>
       <span className={classNames('min-h-4 text-xs leading-4 font-medium', color)}>{status}</span>
     </div>

@@ -11,6 +11,8 @@ export interface PaletteItem {
   readonly label: string;
   /** Secondary text, shown on the right. */
   readonly hint?: string;
+  /** Shown like a hint, but not searched. */
+  readonly detail?: string;
   readonly shortcut?: ShortcutName;
   /** The reason the item is disabled, if it is. */
   readonly blocked?: string | null;

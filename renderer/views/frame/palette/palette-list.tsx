@@ -82,14 +82,14 @@ function ItemRow(props: {
       <span
         className={classNames(
           'min-w-0 truncate',
-          blockedReason !== null && 'shrink-0',
+          (blockedReason !== null || item.detail !== undefined) && 'shrink-0',
           item.group === 'palette.group.znodes' && 'font-mono text-xs',
         )}
       >
         {item.label}
       </span>
       <span title={blockedReason ?? undefined} className="ml-auto truncate text-xs text-ink-3">
-        {blockedReason ?? item.hint}
+        {blockedReason ?? item.hint ?? item.detail}
       </span>
       {keys !== '' && <KeyCaps keys={keys} />}
     </div>

@@ -10,6 +10,7 @@ import { useSelect } from '#renderer/store/store-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { useCan } from '../../shared/capabilities/use-can.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
+import { useHelpItems } from './help-items.ts';
 import { useEnsembleItems, useMemberItems } from './member-items.ts';
 import { applyModifiers, type PaletteItem } from './palette-item.ts';
 import { PaletteList } from './palette-list.tsx';
@@ -84,6 +85,7 @@ function ItemSearch(props: SearchProps) {
     ...useSwitchEnsembleItems(),
     ...useSettingItems(),
     ...useRunbookItems(),
+    ...useHelpItems(),
   ];
   const localItems = [...useEnsembleItems(), ...useMemberItems(), ...useDrillItems()];
   const items = useCan('members') ? [...commonItems, ...localItems] : commonItems;
@@ -100,13 +102,13 @@ function ItemSearch(props: SearchProps) {
   );
 }
 
-/** Items for an empty query: recent ones first, omitting individual settings and runbook pages. */
+/** Items for an empty query: recent ones first, omitting individual settings, runbook pages and terms. */
 function defaultItems(items: readonly PaletteItem[], recent: readonly string[]): readonly PaletteItem[] {
   const recentItems = recent.flatMap((id) => items.filter((item) => item.id === id)).slice(0, 5);
   const first = recentItems.map((item): PaletteItem => ({ ...item, group: 'palette.group.recent' }));
   return [
     ...first,
-    ...items.filter((item) => !recentItems.includes(item) && !/^(setting|runbook) /.test(item.id)),
+    ...items.filter((item) => !recentItems.includes(item) && !/^(setting|runbook|term) /.test(item.id)),
   ];
 }
 
@@ -116,7 +118,9 @@ function rankItems(items: readonly PaletteItem[], query: string): readonly Palet
       // Label matches rank above matches on the hint or the English ID.
       const labelScore = fuzzyScore(query, item.label);
       const score = labelScore ?? fuzzyScore(query, `${item.label} ${item.hint ?? ''} ${item.id}`);
-      return score === null ? [] : [{ item, score: labelScore === null ? score - 4 : score }];
+      if (score === null) return [];
+      // A term ranks below a screen or a command whose label matches as well.
+      return { item, score: score - (labelScore === null ? 4 : 0) - (item.detail === undefined ? 0 : 0.5) };
     })
     .sort((a, b) => b.score - a.score)
     .slice(0, shownMax)

@@ -103,7 +103,7 @@ it("lists a kill from a member's menu in the history of the faults", async () =>
 describe('the experiments', () => {
   it('open no session and write nothing until they are asked to', async () => {
     await open();
-    screen.getByText(/^Member 2 leads, and commits a write once 2 of 3/);
+    expect(screen.getByRole('main').textContent).toMatch(/Member 2 is the leader\..* 2 of 3 voters/);
     expect(screen.getByRole('link', { name: 'Take the first drill' }).getAttribute('href')).toBe(
       '#/drills/D01',
     );
@@ -156,10 +156,13 @@ describe('the experiments', () => {
     const { server } = scripted;
     server.responses.set('workload.stop', sampleVerdict);
     await open();
-    const choose = (value: string) =>
+    const choose = async (value: string) => {
+      await click(/^Choose the traffic/);
       fireEvent.change(screen.getByRole('combobox', { name: 'Traffic' }), { target: { value } });
-    choose('finance');
-    await click('Kill the leader');
+      await click(/^Choose the traffic/);
+    };
+    await choose('finance');
+    await click(/Kill the leader/);
     await scripted.updateServer(() => {
       server.workload = {
         ...idleWorkload,
@@ -168,7 +171,7 @@ describe('the experiments', () => {
       };
       server.publish();
     });
-    choose('iot');
+    await choose('iot');
     await scripted.advance(0);
     expect(sent(/^workload/)).toMatchObject([
       { name: 'workload.start', input: { profile: 'finance' } },
@@ -176,14 +179,14 @@ describe('the experiments', () => {
       { name: 'workload.start', input: { profile: 'iot' } },
     ]);
     server.responses.set('jars.read', { state: 'missing', files: 0 });
-    choose('hdfs');
+    await choose('hdfs');
     expect(await screen.findByRole('button', { name: 'Download' })).toBeTruthy();
   });
 
   it('start no traffic for the experiment on locks', async () => {
     scripted.server.responses.set('experiment.cutLockHolder', null);
     await open();
-    await click("Cut off a lock's holder");
+    await click(/Cut off a lock's holder/);
     expect(sent(/^(workload|experiment)/)).toMatchObject([{ name: 'experiment.cutLockHolder' }]);
   });
 

@@ -1,30 +1,33 @@
-/** What the account shows before the first failure: the experiments' questions. */
+/** What the account shows before the first failure: how the ensemble works, and the experiments' questions. */
+import type { NextStep } from '#api/recovery/next-step.ts';
 import { majorityOf } from '#base/majority.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import { experiments, offeredExperiments } from '#renderer/store/experiments.ts';
 import { selectEnsemble } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
+import { TextWithTerms } from '../../shared/text/term.tsx';
+import { QuestionButtons } from './experiment-buttons.tsx';
+import type { ShownFailure } from './use-shown-failure.ts';
+
+export function isIntroduction({ shown, experiment }: ShownFailure, step: NextStep | null): boolean {
+  return shown === undefined && experiment === null && step === null;
+}
 
 export function Introduction() {
   const t = useTranslate();
   const ensemble = useSelect(selectEnsemble);
   if (ensemble === null) return null;
-  const { leader, health } = ensemble;
+  const {
+    leader: member,
+    health: { total },
+  } = ensemble;
   return (
     <>
-      <p className="text-ink-2">
-        {leader !== null &&
-          t('overview.summary', { member: leader, majority: majorityOf(health.total), total: health.total })}
+      <p className="text-xs text-ink-2">
+        {member !== null && (
+          <TextWithTerms text={t('overview.summary', { member, majority: majorityOf(total), total })} />
+        )}
       </p>
-      <p className="text-ink-2">{t('outcome.invitation')}</p>
-      <dl className="my-1 grid grid-cols-[auto_minmax(0,1fr)] gap-x-4 gap-y-1.5 rounded-md bg-canvas px-3 py-2.5">
-        {offeredExperiments(ensemble).map((name) => (
-          <div key={name} className="contents">
-            <dt className="font-semibold">{t(experiments[name].title)}</dt>
-            <dd className="text-ink-2">{t(experiments[name].question)}</dd>
-          </div>
-        ))}
-      </dl>
+      <QuestionButtons />
     </>
   );
 }

@@ -16,7 +16,7 @@ import { useNextStep } from '../../shared/next-step/use-next-step.ts';
 import { FailureText } from '../../shared/text/failure-text.tsx';
 import type { FailureTimeline } from '../../shared/timeline/use-timeline.ts';
 import { CourseLink } from './course-link.tsx';
-import { Introduction } from './introduction.tsx';
+import { Introduction, isIntroduction } from './introduction.tsx';
 import { DismissButton, Neighbours, UndismissedLosses } from './other-failures.tsx';
 import { RepairSection } from './repair-section.tsx';
 import { StepThroughButton } from './step-through-button.tsx';
@@ -86,7 +86,7 @@ export function OutcomePanel(props: {
       <UndismissedLosses failures={failures.filter((other) => other !== shown).reverse()} onShow={onShow} />
       {shown === undefined && lesson}
       {shown !== undefined && isDetailed && <AccountDetails failure={shown} />}
-      {shown === undefined && experiment === null && step === null && <Introduction />}
+      {isIntroduction(props.account, step) && <Introduction />}
     </AccountFrame>
   );
 }

@@ -1,4 +1,5 @@
 /** The ends of the members' logs as strips that are coloured by term. A click opens that place in the log. */
+
 import { type CSSProperties, type MouseEvent, useRef } from 'react';
 import type { EngineName } from '#api/engine/engines.ts';
 import { entriesBetween, reportedValue } from '#api/engine/reported-values.ts';
@@ -18,6 +19,7 @@ import { useOperations } from '../context/operations-context.tsx';
 import { useIsReplay } from '../context/replay-context.tsx';
 import { lagWarningThreshold } from '../member-display/lag-figure.tsx';
 import { conditionOf, isCurrent } from '../member-display/member-state.ts';
+import { TermsTooltip } from '../text/term.tsx';
 import { type Column, divergenceOf, runAt, type StripLog, stripColumns } from './strip-layout.ts';
 
 /** In rem. The name and the note of a strip take `margins`. */
@@ -72,9 +74,9 @@ export function LogStrips({ ensemble }: { readonly ensemble: EnsembleView }) {
         >
           <span className="flex items-baseline gap-2">
             <span className="shrink-0 text-xs font-semibold">{t('nav.allLogs')}</span>
-            <span title={t('strips.key')} className="truncate text-ink-3">
-              {t('strips.key')}
-            </span>
+            <TermsTooltip label={t('strips.key')}>
+              <span className="truncate text-ink-3">{t('strips.key')}</span>
+            </TermsTooltip>
           </span>
           {members.map((member) => (
             <Strip

@@ -113,7 +113,7 @@ describe('replay', () => {
     const main = within(screen.getByRole('main'));
     fireEvent.mouseDown(main.getByRole('tab', { name: 'Members' }));
     main.getByRole('table');
-    for (const name of [/^Member \d/, /Actions for/, 'Kill the leader', 'Add member', 'Start'])
+    for (const name of [/^Member \d/, /Actions for/, /Kill the leader/, 'Add member', 'Start'])
       expect(main.queryByRole('button', { name })).toBeNull();
     screen.getByText('Now');
   });
