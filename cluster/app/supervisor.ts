@@ -33,7 +33,7 @@ import { AccountService } from '#features/practice/account/account-service.ts';
 import type { AccountSource } from '#features/practice/account/account-source.ts';
 import { ClientTestService } from '#features/practice/application-test/client-test-service.ts';
 import { Autopilot } from '#features/practice/autopilot/autopilot.ts';
-import { BackupService } from '#features/practice/backups/backup-service.ts';
+import { BackupService, type BackupServiceOptions } from '#features/practice/backups/backup-service.ts';
 import { LockExperiment } from '#features/practice/experiments/lock-experiment.ts';
 import { FaultService } from '#features/practice/faults/fault-service.ts';
 import { CheckScheduler } from '#features/practice/health/check-scheduler.ts';
@@ -185,7 +185,7 @@ export class Supervisor {
     const offline = new JobRunner(workers);
     this.jobs = offline;
     const onRollback = (rollback: PermittedRollback): void => this.workload.recordRollback(rollback);
-    this.backups = new BackupService({ ...context, offline, onRollback: (cut) => this.#restored(cut) });
+    this.backups = new BackupService({ ...context, offline, ...this.#restoreListeners() });
     this.tree = new TreeService({ ...context, backups: this.backups });
     const changes = new MembershipService(context);
     this.changes = changes;
@@ -278,9 +278,14 @@ export class Supervisor {
     };
   }
 
-  #restored(rollback: PermittedRollback): void {
-    this.workload.recordRollback(rollback);
-    this.accounts.addRestore(rollback);
+  #restoreListeners(): Pick<BackupServiceOptions, 'duringRestore' | 'onRollback'> {
+    return {
+      duringRestore: (restore) => this.accounts.duringRestore(restore),
+      onRollback: (rollback) => {
+        this.workload.recordRollback(rollback);
+        this.accounts.addRestore(rollback);
+      },
+    };
   }
 
   get dataFolder(): string {

@@ -4,8 +4,9 @@
  */
 import type { EngineName } from '../engine/engines.ts';
 import { entriesBetween, reportedValue } from '../engine/reported-values.ts';
+import type { Health } from '../findings/health.ts';
 import type { RemoteServerStats, RemoteServerStatus } from '../remote/remote-status.ts';
-import type { EnsembleView, MemberReport } from './ensemble.ts';
+import type { EnsembleView, MemberReport, MemberView } from './ensemble.ts';
 import { knownMatchIndex } from './match-index.ts';
 
 export interface Lag {
@@ -32,17 +33,41 @@ export function followerLag(
   return Math.max(0, toReceive) + Math.max(0, member.report.commit - member.report.applied);
 }
 
-export function highestCommit(members: readonly Pick<EnsembleView['members'][number], 'report'>[]): number {
-  return Math.max(0, ...members.map(({ report }) => report?.commit ?? 0));
+/** A member that a forced recovery has removed has reported the positions of another history. */
+export function highestCommit(members: readonly Pick<MemberView, 'report' | 'membership'>[]): number {
+  return Math.max(0, ...members.map((it) => (it.membership === 'lost' ? 0 : (it.report?.commit ?? 0))));
+}
+
+/** Whether the member's last report describes a log that is gone, or that is no longer a part of the ensemble. */
+export function hasLostLog(
+  { id, membership, process }: MemberView,
+  health: Pick<Health, 'reasons'>,
+): boolean {
+  const isAwaitingData = (membership === 'creating' || membership === 'joining') && !('pid' in process);
+  return (
+    membership === 'lost' ||
+    isAwaitingData ||
+    health.reasons.some(
+      (it) => it.kind === 'directoryRefused' && it.member === id && it.problem === 'missing',
+    )
+  );
 }
 
 export function memberLag(
   id: number,
-  { engine, members, leader }: Pick<EnsembleView, 'engine' | 'members' | 'leader'>,
+  {
+    engine,
+    members,
+    leader,
+    health,
+  }: Pick<EnsembleView, 'engine' | 'members' | 'leader'> & { readonly health: Pick<Health, 'reasons'> },
 ): Lag | null {
+  if (members.some((it) => it.id === id && hasLostLog(it, health))) return null;
   const [report, leading] = [id, leader].map((wanted) => members.find((it) => it.id === wanted)?.report);
   if (!report || reportedValue(engine, report, 'applied') === null) return null;
-  if (!leading) return lagBehind(engine, report.applied, highestCommit(members), false);
+  // A restarted member applies its log only once a leader has confirmed it, but it does not lack those entries.
+  const held = Math.max(report.applied, reportedValue(engine, report, 'last') ?? 0);
+  if (!leading) return lagBehind(engine, held, highestCommit(members), false);
   return leading.followers.some((it) => it.id === id) && reportedValue(engine, leading, 'followers') !== null
     ? exactly(followerLag({ id, report }, leading))
     : lagBehind(engine, report.applied, leading.commit, true);

@@ -357,6 +357,12 @@ const findings: { readonly [Name in Kind]: Row<FindingOf<Name>> } = {
     text: ({ member, change }) => healthMessages.changeUnfinished({ member, change: termText(change) }),
     remedy: () => advise(adviceMessages.finishChange, { kind: 'finishChange' }),
   },
+  replacementRunning: {
+    impact: 'members',
+    hasOwnEvent: true,
+    text: ({ member }) => healthMessages.replacementRunning({ member }),
+    remedy: () => advise(adviceMessages.awaitCatchUp),
+  },
   overload: {
     impact: 'clients',
     text: ({ member, waiting, latencyP99Ms }) =>

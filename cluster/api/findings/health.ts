@@ -141,6 +141,7 @@ export const healthReason = z.discriminatedUnion('kind', [
   /** An even number of voters tolerates no more failures than one voter fewer. */
   z.object({ kind: z.literal('evenVoters'), voters: z.number() }),
   /** A learner has not been promoted for some time. */
+  z.object({ kind: z.literal('replacementRunning'), member }),
   z.object({ kind: z.literal('learnerNotPromoted'), member }),
   /** Changed settings take effect at the member's next start. */
   z.object({ kind: z.literal('restartPending'), member, settings: z.array(z.string()) }),

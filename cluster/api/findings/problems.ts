@@ -58,6 +58,7 @@ const problems = {
   sessionsExpiring: { page: 'expiring-sessions', cause: 'sessionExpired' },
   znodesDeleted: { page: 'deleted-data' },
   evenVoters: { page: 'membership' },
+  replacementRunning: { page: 'membership' },
   learnerNotPromoted: { page: 'membership' },
   restartPending: { page: 'rolling-restart' },
 } as const satisfies Readonly<Record<string, Problem>>;

@@ -55,6 +55,7 @@ export const sampleFindings: readonly HealthReason[] = [
   { kind: 'sessionsExpiring', expired: 5, withinMs: 30_000, left: 3 },
   { kind: 'znodesDeleted', before: 900, left: 3 },
   { kind: 'evenVoters', voters: 4 },
+  { kind: 'replacementRunning', member },
   { kind: 'learnerNotPromoted', member },
   { kind: 'restartPending', member, settings: ['preVote', 'clients.tlsPortBase'] },
 ];

@@ -5,7 +5,8 @@ import type { Stop } from '#base/scope.ts';
 /** About one hour of a busy drill. */
 const eventsKeptMax = 5_000;
 
-export type NewEvent = Omit<EnsembleEvent, 'sequence' | 'atMs'>;
+/** `atMs` dates an event that has happened before it could be reported. */
+export type NewEvent = Omit<EnsembleEvent, 'sequence' | 'atMs'> & { readonly atMs?: number };
 
 export class EventHistory {
   readonly #nowMs: () => number;
@@ -17,7 +18,7 @@ export class EventHistory {
     this.#nowMs = options.nowMs;
   }
 
-  add(event: NewEvent, atMs = this.#nowMs()): void {
+  add(event: NewEvent, atMs = event.atMs ?? this.#nowMs()): void {
     this.#last += 1;
     const numbered = { ...event, sequence: this.#last, atMs };
     this.#events.push(numbered);

@@ -77,6 +77,8 @@ interface MemberDetails {
 
 export class MemberProcess {
   requestedExit: 'nothing' | 'stop' | 'kill' = 'nothing';
+  /** When the supervisor asked it to stop or sent SIGKILL. The exit is seen later, often after its effects. */
+  signalledAtMs: number | null = null;
   /** Set for every deliberate kill, including one that a drill presents as a crash. */
   isKilled = false;
   /** The operator stopped it without the supervisor. */

@@ -111,6 +111,7 @@ export class Member {
     if (child === null) return this.#wrongState('stop');
     if (child.requestedExit === 'nothing') {
       child.requestedExit = 'stop';
+      child.signalledAtMs ??= Date.now();
       // A suspended process cannot handle the request.
       if (this.isSuspended || this.isSuspendedExternally) child.signal('SIGCONT');
       this.#isPauseHidden = false;
@@ -133,6 +134,7 @@ export class Member {
     const child = this.#child;
     if (child === null) return this.#wrongState('kill');
     child.isKilled = true;
+    child.signalledAtMs ??= Date.now();
     if (mode === 'visible') child.requestedExit = 'kill';
     child.signal('SIGKILL');
     await child.ended;
@@ -272,7 +274,8 @@ export class Member {
     this.crashedAtMs = child.isKilled || child.requestedExit === 'stop' ? null : Date.now();
     const details = { requestedExit: child.requestedExit, pid: child.pid, exit, fatal: child.fatal };
     this.#setState(child.requestedExit === 'stop' ? { kind: 'stopped' } : crashedState(details));
-    this.#emit(exitEvent({ ...details, isExternal: child.isStoppedExternally }));
+    const event = exitEvent({ ...details, isExternal: child.isStoppedExternally });
+    this.#emit({ ...event, atMs: child.signalledAtMs ?? Date.now() });
   }
 
   #failStart(reason: FatalReason): Result<never, ApiError> {

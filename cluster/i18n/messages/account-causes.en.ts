@@ -23,6 +23,10 @@ export const accountCausesMessages = defineMessages('accountCauses', {
   pausedBySignal: { one: '{who} was paused with SIGSTOP', other: '{who} were paused with SIGSTOP' },
   suspended: 'the process of {who} was suspended by a signal',
   powerCut: '{who} lost power before the disk had stored every entry',
+  diskFull: { one: 'the disk of {who} was full', other: 'the disks of {who} were full' },
+  diskFailing: { one: 'the disk of {who} had write errors', other: 'the disks of {who} had write errors' },
+  fenced: { one: '{who} fenced itself', other: '{who} fenced themselves' },
+  diverged: '{who} diverged from the other members',
   requested: '{who} was asked to start an election or to transfer its leadership',
   moreCauses: { one: '{causes}, with 1 more failure', other: '{causes}, with {count} more failures' },
   twoCauses: '{first}, and {second}',
@@ -47,6 +51,7 @@ export const accountCausesMessages = defineMessages('accountCauses', {
   writesUnobserved: 'Muster saw no stop of the writes, but did not observe the whole time.',
 
   stillBroken: 'Still to repair: {findings}.',
+  moreFindings: { one: '1 more finding', other: '{count} more findings' },
   partitioned: 'the network separates {first} from {others}',
   nobodyMayLead:
     'Every running member has lost entries that it may have acknowledged, so none may become the leader.',

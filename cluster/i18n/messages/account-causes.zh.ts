@@ -24,6 +24,10 @@ export const accountCauses: Translation<typeof accountCausesMessages> = {
   pausedBySignal: '{who}被 SIGSTOP 暂停',
   suspended: '{who}的进程被信号挂起',
   powerCut: '{who}掉电，部分条目未落盘',
+  diskFull: '{who}的磁盘已满',
+  diskFailing: '{who}的磁盘写入出错',
+  fenced: '{who}已自我隔离',
+  diverged: '{who}的数据与其他成员不一致',
   requested: '{who}收到了发起选举或转移领导权的请求',
   moreCauses: '{causes}，另有 {count} 个故障',
   twoCauses: '{first}，{second}',
@@ -44,6 +48,7 @@ export const accountCauses: Translation<typeof accountCausesMessages> = {
   writesUnobserved: '未发现写入中断，但有一段时间没有观测数据。',
 
   stillBroken: '待修复：{findings}。',
+  moreFindings: '另有 {count} 个问题',
   partitioned: '{first}与{others}之间网络不通',
   nobodyMayLead: '运行中的成员都丢了可能已确认的条目，都不能当选。',
   manualElections: '当前为手动选举，不会自动选主。',

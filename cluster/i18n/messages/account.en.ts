@@ -14,7 +14,8 @@ export const accountMessages = defineMessages('account', {
 
   expiryCause: 'a client lost its session while every member was healthy',
   deletionCause: 'a client deleted a subtree',
-  restoreCause: 'a restore replaced the whole tree',
+  restoreCause: 'the operator restored the whole tree',
+  restoreBegunCause: 'the operator began to restore the whole tree',
   recoveryCause: 'the operator started a forced recovery or a rebuild',
 
   noClients: 'No client was connected.',

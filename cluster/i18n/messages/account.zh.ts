@@ -15,7 +15,8 @@ export const account: Translation<typeof accountMessages> & ErrorTranslation<typ
 
   expiryCause: '成员均正常，但有客户端会话过期',
   deletionCause: '客户端删除了一棵子树',
-  restoreCause: '整棵数据树被还原操作替换',
+  restoreCause: '操作员还原了整棵数据树',
+  restoreBegunCause: '操作员开始还原整棵数据树',
   recoveryCause: '操作员发起了强制恢复或重建',
 
   noClients: '没有客户端连接。',

@@ -45,6 +45,7 @@ export const healthMessages = defineMessages('health', {
   clockBehind: 'the clock of member {member} is {offset} behind',
   overload: 'member {member} is overloaded: {waiting} requests queued, p99 latency {latency} ms',
   changeUnfinished: 'a membership change is unfinished: {change} member {member}',
+  replacementRunning: 'member {member} is being replaced',
   learnerNotPromoted: 'member {member} is a learner and cannot vote',
   restartPending: 'member {member} needs a restart to apply: {settings}',
   directoryMissing: 'the data directory of member {member} is missing',

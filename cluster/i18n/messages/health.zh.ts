@@ -41,6 +41,7 @@ export const health: Translation<typeof healthMessages> = {
   clockBehind: '成员 {member} 的时钟慢 {offset}',
   overload: '成员 {member} 过载：{waiting} 个请求在等待，p99 延迟为 {latency} 毫秒',
   changeUnfinished: '{change}成员 {member} 的变更尚未完成',
+  replacementRunning: '正在替换成员 {member}',
   learnerNotPromoted: '成员 {member} 是学习者，没有投票权',
   restartPending: '成员 {member} 需要重启才能应用：{settings}',
   directoryMissing: '成员 {member} 的数据目录已丢失',

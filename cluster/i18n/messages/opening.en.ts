@@ -14,6 +14,11 @@ export const openingMessages = defineMessages('opening', {
   wentBackMark: 'Data went back',
   restoredMark: 'Data restored',
   olderFiles: 'The servers that came back had older data, or none.',
+  quorumDataLost: {
+    one: '{who} lost its data, which left no quorum.',
+    other: '{who} lost their data, which left no quorum.',
+  },
+  quorumDataUnusable: 'The data of {who} became unusable, which left no quorum.',
   lostLock: {
     one: '{client} lost its session and the lock {paths}.',
     other: '{client} lost its session and the locks {paths}.',
@@ -71,6 +76,9 @@ export const openingMessages = defineMessages('opening', {
   majorityLeft: '{cause}, and {count} of {total} members remained, which is a majority.',
   noLeader: 'A majority of the members was running, but it had no leader.',
   noCommit: 'Member {member} was the leader, but could not commit.',
+  stoppedByRecovery: 'The forced recovery stopped the writes while it replaced the membership.',
+  stoppedByRebuild: 'The rebuild stopped the writes while it replaced the data.',
+  stoppedByRestore: 'The restore stopped the writes while it replaced the tree.',
   silent: '{client} kept its connection open, but sent nothing for its session timeout of {timeout}.',
   cut: '{client} was cut off for longer than its session timeout of {timeout}.',
   disconnected:
@@ -97,6 +105,8 @@ export const openingMessages = defineMessages('opening', {
   writesUnknown: 'Whether writes work is unknown.',
   still: { one: '{who} is still {state}.', other: '{who} are still {state}.' },
   stillWithoutData: { one: '{who} has no usable data.', other: '{who} have no usable data.' },
+  beingReplaced: { one: '{who} is being replaced.', other: '{who} are being replaced.' },
+  stillRemoved: { one: '{who} must still be replaced.', other: '{who} must still be replaced.' },
   stillCut: 'Links between the members are still cut.',
   stillUnserved: {
     one: '{clients} is still without service.',
@@ -106,5 +116,6 @@ export const openingMessages = defineMessages('opening', {
   stillLost: 'Compare the data before you rely on it.',
   over: 'The failure is over.',
   ensembleOver: 'All members work.',
+  confirming: 'All members work, and Muster is confirming that the failure is over.',
   notOver: 'The ensemble is not healthy yet.',
 });

@@ -93,6 +93,8 @@ export const timelineMessages = defineMessages('timeline', {
   cutOff: '{who} cut off',
   fault: '{fault}: {who}',
   failure: 'Failure',
+  restore: 'Restore of the whole tree',
+  recovery: 'Recovery',
   elected: 'Member {member} elected',
   operator: 'Operator {action}',
   autopilot: 'Autopilot {action}',

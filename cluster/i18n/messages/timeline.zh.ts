@@ -93,6 +93,8 @@ export const timeline: Translation<typeof timelineMessages> = {
   cutOff: '{who}被隔离',
   fault: '{fault}：{who}',
   failure: '故障',
+  restore: '还原整棵树',
+  recovery: '恢复',
   elected: '成员 {member} 当选',
   operator: '手动{action}',
   autopilot: '自动恢复{action}',

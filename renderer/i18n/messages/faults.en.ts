@@ -82,7 +82,7 @@ export const en = {
   'faults.since': 'Active for {span}, until undone',
   'faults.healsIn': 'undone in {span}',
   'faults.state.active': 'Active',
-  'faults.state.healed': 'Undone',
+  'faults.state.healed': 'Ended',
   'faults.state.stuck': 'Undo failed',
   'faults.stuckHelp':
     'The fault is inactive but was not fully reverted. Undo it again or replace the member.',

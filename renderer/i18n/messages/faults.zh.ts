@@ -79,7 +79,7 @@ export const zh = {
   'faults.since': '已持续 {span}，直到撤销',
   'faults.healsIn': '{span} 后撤销',
   'faults.state.active': '生效中',
-  'faults.state.healed': '已撤销',
+  'faults.state.healed': '已结束',
   'faults.state.stuck': '未能撤销',
   'faults.stuckHelp': '其影响已消失，但未能全部撤销。请再次撤销；替换该成员也可使其结束。',
   'faults.noHistory': '尚未注入过故障',

@@ -27,6 +27,7 @@ export const en = {
   'overview.commitOf': 'commit {index}',
   'overview.fsyncOf': 'fsync {time}',
   'overview.lastSeen': 'last seen {age}',
+  'overview.behindAtLeast': '≥ {count} behind',
   'overview.behind': '{count} behind',
   'overview.leaderIs': 'Leader: member {member}.',
   'overview.leaderNone': 'No leader.',
@@ -163,7 +164,7 @@ export const en = {
   'step.entries': { one: '{count} entry', other: '{count} entries' },
 
   'problem.crashLoop': 'Crash loop',
-  'problem.directory': 'Invalid directory',
+  'problem.directory': 'No usable data',
   'problem.starved': 'Resource-starved',
   'problem.lagging': 'Lagging',
   'problem.applyStalled': 'Apply stalled',

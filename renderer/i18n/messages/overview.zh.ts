@@ -33,6 +33,7 @@ export const zh = {
   'overview.commitOf': '已提交 {index}',
   'overview.fsyncOf': '落盘 {time}',
   'overview.lastSeen': '最后响应：{age}',
+  'overview.behindAtLeast': '落后 ≥ {count} 条',
   'overview.behind': '落后 {count} 条',
   'overview.noLeader': '无领导者',
   'overview.stopped': '已停止',
@@ -157,7 +158,7 @@ export const zh = {
   'step.entries': { one: '{count} 条日志', other: '{count} 条日志' },
 
   'problem.crashLoop': '反复崩溃',
-  'problem.directory': '目录无效',
+  'problem.directory': '无可用数据',
   'problem.starved': '资源不足',
   'problem.lagging': '落后',
   'problem.applyStalled': '停止应用',

@@ -102,7 +102,7 @@ function Drawing(props: {
   const { members, leader } = ensemble;
   const { layout, at } = places;
   const hasManyCuts = links.filter(({ forward }) => forward === 'cut').length >= members.length + 1;
-  const lags = new Map(ensemble.members.map(({ id }) => [id, memberLag(id, ensemble)?.count]));
+  const lags = new Map(ensemble.members.map(({ id }) => [id, memberLag(id, ensemble)]));
   return (
     <svg
       width={layout.width}
@@ -144,7 +144,7 @@ function Drawing(props: {
               radius={layout.radius}
               problem={problem?.kind ?? null}
               isLearner={membership !== 'voter' && membership !== 'lost'}
-              progress={progressForLag(lag)}
+              progress={progressForLag(lag?.count ?? null)}
               justElected={isNewLeader && id === leader}
               selected={route.screen === 'overview' && route.member === id}
             />

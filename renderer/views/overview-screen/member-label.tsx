@@ -1,10 +1,11 @@
 /** A member's label in the diagram: role, problem, commit index and fsync latency. */
 
 import type { MemberView } from '#api/ensemble/ensemble.ts';
+import type { Lag } from '#api/ensemble/lag.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectEngine } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { lagWarningThreshold } from '../shared/member-display/lag-figure.tsx';
+import { useLagNote } from '../shared/member-display/lag-figure.tsx';
 import { conditionLabels, isCurrent, type MemberCondition } from '../shared/member-display/member-state.ts';
 import { TermsTooltip } from '../shared/text/term.tsx';
 import { useAge } from '../shared/text/use-age.ts';
@@ -36,7 +37,7 @@ export interface LabelProps {
   readonly member: MemberView;
   readonly condition: MemberCondition;
   readonly problem: MemberProblem | null;
-  readonly lag: number | null;
+  readonly lag: Lag | null;
   /** All of its links are cut. */
   readonly isCutOff: boolean;
   readonly position: Point;
@@ -100,14 +101,19 @@ function useLines({ layout, member, condition, problem, lag, isCutOff }: LabelPr
   const { duration } = useFormats();
   const engine = useSelect(selectEngine);
   const ageOf = useAge();
+  const behind = useLagNote(lag, { isRunning: true });
   const { report, reportedAtMs } = member;
   // A small ring has no room for the age of the last report beside the Start button or between the discs.
   if (report === null || (layout.labels !== 'beside' && !('pid' in member.process))) return [];
   if (!isCurrent(condition))
-    return [{ text: t('overview.lastSeen', { age: ageOf(reportedAtMs) }), isBad: false }];
+    return [
+      ...(problem?.kind === 'directoryRefused' || problem?.kind === 'memberLost'
+        ? [{ text: t(problem.label), isBad: true }]
+        : []),
+      { text: t('overview.lastSeen', { age: ageOf(reportedAtMs) }), isBad: false },
+    ];
   const lines: LabelLine[] = isCutOff ? [{ text: t('lanes.cutOff'), isBad: true }] : [];
-  if (lag !== null && lag > lagWarningThreshold)
-    lines.push({ text: t('overview.behind', { count: lag }), isBad: true });
+  if (behind !== null) lines.push({ text: behind, isBad: true });
   else if (problem !== null) lines.push({ text: t(problem.label), isBad: true });
   const index = labelledPosition(engine, report);
   if (index !== null) lines.push({ text: t('overview.commitOf', { index }), isBad: false });

@@ -55,6 +55,7 @@ export function sampleObservedState(
     members,
     unfinished: null,
     changing: null,
+    isReplacing: false,
     pending: [],
     missingDirectories: [],
     misplacedDirectories: new Map(),

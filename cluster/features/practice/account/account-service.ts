@@ -12,13 +12,13 @@ import { findingImpact } from '#api/findings/findings.ts';
 import type { HealthReason } from '#api/findings/health.ts';
 import type { FailureAccount, RecordedFailure } from '#api/history/accounts.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
-import { eventText } from '#api/history/events.ts';
 import { epochOf } from '#api/history/log-ranges.ts';
 import type { LaneMark, Lanes, TimeRange } from '#api/history/timeline.ts';
 import type { PermittedRollback } from '#api/workload/workload.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { RecordedStep } from '#engine/observation/observed-step.ts';
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';
+import type { Operation } from '#features/shared/timeline/ensemble-timeline.ts';
 import { readObservedLanes } from '#features/shared/timeline/observed-failure.ts';
 import { termText } from '#i18n/message.ts';
 import { accountErrors } from '#i18n/messages/account.en.ts';
@@ -37,15 +37,18 @@ import {
   directoryCause,
   faultCause,
   findingCause,
+  operationCause,
   pauseCause,
   processCause,
+  reportedCause,
 } from './causes.ts';
 import { Comparisons } from './comparisons.ts';
 import { buildDiagram, markOfCause, stepEvent } from './diagram.ts';
 import { settledSinceMs, withoutAnswer } from './drill-lanes.ts';
 import { Effects } from './effects.ts';
+import { exitTime } from './exit-time.ts';
 import { Failure } from './failure.ts';
-import { faultRepair, RepairActors } from './repairs.ts';
+import { changeRepair, faultRepair, operationRepair, RepairActors } from './repairs.ts';
 import { readVotes } from './zookeeper-votes.ts';
 
 const failuresKept = 10;
@@ -59,13 +62,15 @@ const unassignedStepsMax = 200;
 /** Reports that were on their way can arrive for this long after a pause. */
 const lateReportMs = 1_500;
 
-/** A member reports these problems itself, instead of a health finding. */
-const symptomEvents: ReadonlySet<EnsembleEvent['kind']> = new Set([
-  'diskFull',
-  'diskFailing',
-  'fenced',
-  'diverged',
-]);
+/** The events with which a forced recovery or a rebuild begins, and those with which it ends. */
+const operationEvents: Partial<Record<EnsembleEvent['kind'], Operation | null>> = {
+  recoveryStarted: 'recovery',
+  rebuildStarted: 'rebuild',
+  recoveryFinished: null,
+  recoveryFailed: null,
+  rebuildFinished: null,
+  rebuildFailed: null,
+};
 
 /** A member with one of these faults is impaired, even if the traffic is too light to raise a health finding. */
 const slowingFaults: readonly FaultKind[] = [
@@ -149,7 +154,6 @@ export class AccountService {
       // A drill has one incident.
       quietMsMin: Number.POSITIVE_INFINITY,
       hasReports: true,
-      voterCount: this.#source.view().health.total,
       readClients: (range) =>
         this.clients.lanes.read(range, { count: input.clients, ensemble: lanes, hidesLoads: true }),
     });
@@ -249,6 +253,27 @@ export class AccountService {
     this.#effects.addRestore({ zxid: Number(zxid), atMs: fromMs });
   }
 
+  /** Runs a restore of the whole tree. */
+  async duringRestore<Value>(restore: () => Promise<Value>): Promise<Value> {
+    this.#setOperation('restore', this.#source.nowMs());
+    try {
+      return await restore();
+    } finally {
+      this.#setOperation(null, this.#source.nowMs());
+    }
+  }
+
+  /** Null ends the operation. */
+  #setOperation(kind: Operation | null, atMs: number): void {
+    for (const local of [this.#local, this.#visible]) local?.lanes.operations.set(atMs, kind && { kind });
+    this.#effects.isRecovering = kind !== null;
+    if (kind === null) return;
+    const failure = this.#record(operationCause(kind, atMs));
+    if (kind === 'restore') return;
+    failure.outcome.forced();
+    failure.repairs.add(operationRepair(kind, atMs));
+  }
+
   addSteps(steps: readonly RecordedStep[]): void {
     const open = this.open;
     if (open === null)
@@ -290,8 +315,11 @@ export class AccountService {
     }
   }
 
-  addEvent(event: EnsembleEvent): void {
+  addEvent(reported: EnsembleEvent): void {
+    const event = this.#dateExit(reported);
     const { kind, atMs, member, facts } = event;
+    const operation = operationEvents[kind];
+    if (operation !== undefined) this.#setOperation(operation, atMs);
     this.#effects.addEvent(event);
     if (member !== null && /^member(Resumed|Killed|Crashed|Stopped)$/.test(kind))
       this.#suspended.delete(member);
@@ -307,7 +335,23 @@ export class AccountService {
     else this.#addSymptom(event);
     const mitigation = this.#actors.addEvent(event);
     if (mitigation !== null) this.open?.repairs.add(mitigation);
+    const change = this.open && changeRepair(event, this.#source.view().change, this.open.atMs);
+    if (change !== null) this.open?.repairs.add(change);
     if (kind === 'leaderElected' && member !== null) this.#addElection(member, Number(facts['term']), atMs);
+  }
+
+  /** Returns an exit with its real time, from which the lanes then show the member as down. Other events are unchanged. */
+  #dateExit(event: EnsembleEvent): EnsembleEvent {
+    const member = this.#source.view().members.find(({ id }) => id === event.member);
+    if (member === undefined || processCause(event)?.kind !== 'exit') return event;
+    const nowMs = this.#source.nowMs();
+    const clockOffsetMs = nowMs - this.#source.monotonicMs();
+    const atMs = exitTime(event, member, [
+      ...(this.open?.steps.events ?? this.#unassignedSteps).map((step) => step.monotonicMs + clockOffsetMs),
+      ...(this.open?.elections.events ?? []).map((election) => election.atMs),
+    ]);
+    for (const local of [this.#local, this.#visible]) local?.exited(member.id, atMs, nowMs);
+    return { ...event, atMs };
   }
 
   #addElection(member: number, term: number, reportedAtMs: number): void {
@@ -330,15 +374,16 @@ export class AccountService {
     const { kind, member } = event;
     const open = this.open;
     const { change } = this.#source.view();
+    const running = change?.state === 'running' && change.member === member ? change : null;
     const isRepair =
       kind === 'memberStopped' &&
       injection === undefined &&
       member !== null &&
+      open !== null &&
       (this.#effects.isRecovering ||
-        open?.affects(member) ||
-        (change?.state === 'running' && change.member === member));
+        (running === null ? open.affects(member) : open.atMs < running.startedAtMs));
     const mark = markOfCause(cause, describeCause(cause));
-    if (isRepair && open !== null) this.#addRepair(event, 'exit');
+    if (isRepair) this.#addRepair(event, 'exit');
     else if (injection?.request.fault.kind === 'ignoreFsync') {
       // The members lose power together, so the first exit stands for all.
       if (!this.#powerCuts.has(injection.id))
@@ -349,8 +394,7 @@ export class AccountService {
       this.faultChanged(injection);
       this.#unconfirmed.add(injection.id);
       this.open?.marks.add(mark);
-    } else if (kind === 'memberStopped' && change?.state === 'running' && change.member === member)
-      this.#addCause(changeCause(cause, change.kind));
+    } else if (kind === 'memberStopped' && running !== null) this.#addCause(changeCause(cause, running.kind));
     else this.#addCause(cause);
   }
 
@@ -429,11 +473,8 @@ export class AccountService {
     )
       this.#addUnexplained({ kind: 'unknown', atMs, members: [this.#leader], text: messages.leaderReplaced });
     const isAlert = finding !== undefined && kind === 'alertRaised' && findingImpact(finding) === 'members';
-    if (!this.#hasBeenHealthy || !(isAlert || symptomEvents.has(kind))) return;
-    const { engine } = this.#source.view();
-    if (finding === undefined)
-      this.#addUnexplained({ kind: 'symptom', atMs, members: [], text: () => eventText(event, engine) });
-    else this.#addUnexplained(findingCause(finding, atMs, engine));
+    const symptom = isAlert ? findingCause(finding, atMs, this.#source.view().engine) : reportedCause(event);
+    if (this.#hasBeenHealthy && symptom !== null) this.#addUnexplained(symptom);
   }
 
   /** A damaged data directory is a cause of its own, unless a fault or a repair explains it. */
@@ -493,7 +534,11 @@ export class AccountService {
     const spans = this.#local.lanes.memberSpans(event.member ?? 0, { fromMs: open.atMs, toMs: event.atMs });
     const launch = kind === 'start' ? spans.slice(-2).find(({ state }) => state === 'starting') : undefined;
     const repair = this.#actors.repairOf({ ...event, atMs: launch?.fromMs ?? event.atMs });
-    open.addRepair(repair, { kind, atMs: event.atMs });
+    const { change } = this.#source.view();
+    // An operation or a membership change is one repair, whichever members it stops and starts.
+    const isStep =
+      this.#effects.isRecovering || (change?.state === 'running' && change.member === event.member);
+    open.addRepair(repair, { kind, atMs: event.atMs }, { isStep });
   }
 
   #begin(cause: Cause): Failure {

@@ -7,8 +7,9 @@ import type { Fault, FaultRecord } from '#api/faults/faults.ts';
 import { findingText, membersOf } from '#api/findings/findings.ts';
 import type { HealthReason } from '#api/findings/health.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
+import type { Operation } from '#features/shared/timeline/ensemble-timeline.ts';
 import { nameMembers } from '#features/shared/timeline/member-names.ts';
-import { asTitle, type DisplayText, isDisplayText, termText } from '#i18n/message.ts';
+import { asTitle, type DisplayText, isDisplayText, joinText, termText, uniqueTexts } from '#i18n/message.ts';
 import { accountMessages } from '#i18n/messages/account.en.ts';
 import { accountCausesMessages as messages } from '#i18n/messages/account-causes.en.ts';
 import { openingMessages } from '#i18n/messages/opening.en.ts';
@@ -28,6 +29,8 @@ export interface Cause {
   readonly atMs: number;
   readonly members: readonly number[];
   readonly fault?: Fault;
+  /** Symptoms with the same topic are one cause, such as a slow disk on several members. */
+  readonly topic?: string;
   /** The name of the client that the fault targets. */
   readonly client?: DisplayText | undefined;
   /** The member that led at that time. */
@@ -119,7 +122,44 @@ export function faultCause({
 }
 
 export function findingCause(finding: HealthReason, atMs: number, engine: EngineName): Cause {
-  return { kind: 'symptom', atMs, members: membersOf(finding), text: () => findingText(finding, engine) };
+  const text = () => findingText(finding, engine);
+  return { kind: 'symptom', atMs, members: membersOf(finding), topic: finding.kind, text };
+}
+
+/** A member reports these problems itself, instead of a health finding. */
+const reportedProblems: Partial<Record<EnsembleEvent['kind'], Phrase>> = {
+  diskFull: messages.diskFull,
+  diskFailing: messages.diskFailing,
+  fenced: messages.fenced,
+  diverged: messages.diverged,
+};
+
+/** Null unless a member reports a problem of its own with this event. */
+export function reportedCause({ kind, atMs, member }: EnsembleEvent): Cause | null {
+  const text = reportedProblems[kind];
+  return text === undefined || member === null
+    ? null
+    : { kind: 'symptom', atMs, members: [member], topic: kind, text };
+}
+
+/** It is named only if nothing else has failed, or until the operation has replaced the tree. */
+export function operationCause(operation: Operation, atMs: number): Cause {
+  const isRestore = operation === 'restore';
+  return {
+    kind: 'symptom',
+    atMs,
+    members: [],
+    text: () => (isRestore ? accountMessages.restoreBegunCause : accountMessages.recoveryCause),
+    label: () => (isRestore ? timelineMessages.restore : timelineMessages.recovery),
+  };
+}
+
+/** Whether a symptom or an unexplained change adds to those of a failure. The first one with its topic is kept for each member. */
+export function isNewSymptom(cause: Cause, earlier: readonly Cause[]): boolean {
+  const alike = earlier.filter(({ kind }) => kind === cause.kind);
+  if (alike.length === 0) return true;
+  const isNamed = (member: number) => alike.some(({ members }) => members.includes(member));
+  return cause.topic !== undefined && cause.topic === alike[0]?.topic && !cause.members.every(isNamed);
 }
 
 /** An expiry while every member is healthy begins when the ensemble last heard from its client. */
@@ -140,12 +180,10 @@ export function expiryCause(session: ObservedSession): Cause {
 /** A cause can be reported this long after its first symptom. */
 const reportDelayMsMax = 2_000;
 
-/** The observed causes in their order, or else the first symptom. A cause does not replace a much earlier symptom. */
+/** The observed causes in their order, or else the symptoms. A cause does not replace a much earlier symptom. */
 export function namedCauses(causes: readonly Cause[]): readonly Cause[] {
   const strongest = Math.max(...causes.map(({ kind }) => strengths[kind]));
-  const named = causes
-    .filter(({ kind }) => strengths[kind] === strongest)
-    .slice(0, strongest === strengths.exit ? undefined : 1);
+  const named = causes.filter(({ kind }) => strengths[kind] === strongest);
   const earlier = causes.filter(
     ({ kind, atMs }) => kind === 'symptom' && named.every((cause) => cause.atMs - atMs > reportDelayMsMax),
   );
@@ -177,9 +215,10 @@ export function labelOf(cause: Cause): DisplayText {
 }
 
 /** What has happened, without the members to which it has happened. */
-const effectOf = ({ text }: Cause) => String(text({ who: '', count: 1 }));
+const wordsOf = ({ text }: Cause) => String(text({ who: '', count: 1 }));
+const effectOf = (cause: Cause) => cause.topic ?? wordsOf(cause);
 
-export const isSameEffect = (a: Cause, b: Cause): boolean => effectOf(a) === effectOf(b);
+export const isSameEffect = (a: Cause, b: Cause): boolean => wordsOf(a) === wordsOf(b);
 
 const hitsLeader = ({ members, leader = null }: Cause) => leader !== null && members.includes(leader);
 
@@ -195,7 +234,7 @@ export function headlineOf(causes: readonly Cause[]): DisplayText {
     const members = membersIn(group);
     const leaders = group.filter(hitsLeader).map(({ leader = null }) => leader);
     const next = group.findIndex((cause) => hitsLeader(cause) && cause.leader !== leaders[0]);
-    if (next > 0) {
+    if (next > 0 && group[0]?.topic === undefined) {
       const later = [...new Set(group.slice(next).flatMap((cause) => cause.members))];
       const who =
         later.length === 1
@@ -205,7 +244,8 @@ export function headlineOf(causes: readonly Cause[]): DisplayText {
     }
     const isRepeated = group !== first && members.length > 1 && members.join() === membersIn(first).join();
     const who = isRepeated ? messages.sameMembers : nameMembers(members, leaders);
-    return group[0]?.text({ who, count: members.length }) ?? '';
+    // The text of a finding names its own members.
+    return joinText(uniqueTexts(group.map(({ text }) => text({ who, count: members.length }))), '; ');
   };
   const sentenceOf = (cause: DisplayText) => titleOf(messages.cause({ cause }), first[0]);
   const second = later.find((group) => group.some(hitsLeader)) ?? later[0];

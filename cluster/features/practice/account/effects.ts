@@ -11,7 +11,7 @@ import { sessionName } from '#features/shared/inspect/session-name.ts';
 import { withMargins } from '#features/shared/timeline/ensemble-timeline.ts';
 import { accountMessages as messages } from '#i18n/messages/account.en.ts';
 import { clientRecoveryMessages } from '#i18n/messages/client-recovery.en.ts';
-import { repairMessages } from '#i18n/messages/repair.en.ts';
+import { timelineMessages } from '#i18n/messages/timeline.en.ts';
 import { ClientService, isListed } from '../client-history/client-service.ts';
 import type { MissingItem } from '../client-history/missing-items.ts';
 import type { Interruption, ObservedSession } from '../client-history/session-history.ts';
@@ -44,15 +44,9 @@ interface ExplainOptions {
   readonly isPaused: (member: number) => boolean;
 }
 
-const recoveryEnds: readonly string[] = [
-  'recoveryFinished',
-  'recoveryFailed',
-  'rebuildFinished',
-  'rebuildFailed',
-];
-
 export class Effects {
   readonly clients: ClientService;
+  /** A forced recovery, a rebuild or a whole restore is running. */
   isRecovering = false;
   readonly #source: AccountSource;
   readonly #failures: FailureList;
@@ -187,7 +181,8 @@ export class Effects {
   addEvent(event: EnsembleEvent): void {
     const { kind, atMs, member, facts, finding } = event;
     if (processCause(event)?.kind === 'exit' && member !== null) {
-      this.#lastExitAtMs = atMs;
+      // A member can acknowledge writes between the request to stop and its exit.
+      this.#lastExitAtMs = this.#source.nowMs();
       this.clients.sessions.memberExited(member, atMs);
       this.#losses.memberExited(member, this.#source.view());
     }
@@ -196,18 +191,6 @@ export class Effects {
     if (kind === 'alertRaised' && finding?.kind === 'znodesDeleted')
       this.#deletions.suspect(finding.left, atMs);
     if (kind === 'treeRestored') this.#markRestored(String(facts['path'] ?? '/'));
-    if (kind === 'recoveryStarted' || kind === 'rebuildStarted') {
-      this.isRecovering = true;
-      const failure = this.#failures.addCause({
-        kind: 'symptom',
-        atMs,
-        members: [],
-        text: () => messages.recoveryCause,
-      });
-      failure.outcome.forced();
-      const action = kind === 'recoveryStarted' ? repairMessages.beganRecovery : repairMessages.beganRebuild;
-      failure.repairs.add({ atMs, members: [], by: 'operator', action });
-    } else if (recoveryEnds.includes(kind)) this.isRecovering = false;
     const open = this.#failures.open();
     if (open !== null) this.#addRepair(open, event);
   }
@@ -219,6 +202,7 @@ export class Effects {
       atMs: restore.atMs,
       members: [],
       text: () => messages.restoreCause,
+      label: () => timelineMessages.restore,
     });
     failure.data.isRestore = true;
     this.#losses.replaced(failure.data, restore);

@@ -22,6 +22,7 @@ import {
   type Cause,
   describeCause,
   headlineOf,
+  isNewSymptom,
   isObservedCause,
   isSameEffect,
   labelOf,
@@ -125,7 +126,7 @@ export class Failure {
     );
     this.#affected = new Set(this.downBefore);
     this.#view = view;
-    this.outcome = new ServiceOutcome(start.leaderBefore, start.lanes);
+    this.outcome = new ServiceOutcome(start.lanes);
     this.synchronizations = new Synchronizations(this.data, start.identify);
   }
 
@@ -276,24 +277,35 @@ export class Failure {
       ({ kind, fault }) => kind === 'damage' || (fault !== undefined && !isCutKind(fault.kind)),
     );
     const lesser = [...this.#disks.damage, ...delayConsequences(delays), ...this.#disks.latencies];
+    const record = this.outcome.record(range);
+    // A session ends with the data that a recovery or a restore replaces.
+    const wasReplaced = record.operations.length > 0;
     return openAccount({
-      ...this.outcome.record(range),
-      voterCount: this.#view.health.total,
+      ...record,
       networks: this.#network.spans(range),
       cause,
       isOver: this.endedAtMs !== null,
       consequences: [
-        ...this.data.lossTexts.map((text) => ({ severity: 'data', text, reason: cause }) as const),
+        ...this.#dataLosses.map((text) => ({ severity: 'data', text, reason: cause }) as const),
         // What has not come back usually went with a session, and is then only a part of the remaining work.
         ...(lost.length > 0
-          ? lost
+          ? lost.map((loss) => (wasReplaced ? { ...loss, reason: cause } : loss))
           : [...missing, ...late].map((text) => ({ severity: 'session', text }) as const)),
         ...lesser.map(
           (text) => ({ severity: 'degraded', text, reason: needsCause ? cause : undefined }) as const,
         ),
       ],
       remaining: [...this.#remainingWork(now), ...missing],
+      described: this.#disks.described,
     });
+  }
+
+  /** If the quorum was lost with the disks, the first loss begins with those. */
+  get #dataLosses(): readonly DisplayText[] {
+    const [first, ...others] = this.data.lossTexts;
+    const disks = this.#disks.quorumLoss;
+    if (disks === null) return this.data.lossTexts;
+    return [first === undefined ? disks : joinText([disks, first], ' '), ...others];
   }
 
   /** The work that the lanes of the members do not show. */
@@ -305,8 +317,10 @@ export class Failure {
     const hasFault = isOpen && faultCount > 0 && this.#network.latest === null;
     // While writes are stopped, no client has service.
     const hasUnserved = unserved.length > 0 && !(isOpen && this.outcome.writesStopped.isOngoing);
+    const isConfirming = isOpen && faultCount === 0 && this.#view.health.level === 'healthy';
     return [
       ...(isOpen ? this.#disks.remaining : []),
+      ...(isConfirming ? [openingMessages.confirming] : []),
       ...(hasFault ? [openingMessages.stillActive({ count: faultCount })] : []),
       ...(hasUnserved
         ? [openingMessages.stillUnserved({ clients: nameClients(unserved), count: unserved.length })]
@@ -375,9 +389,9 @@ export class Failure {
     this.outcome.repaired();
   }
 
-  /** `effect` is the change that the repair has led to. */
-  addRepair(repair: Repair, effect: Pick<Mark, 'kind' | 'atMs'>): void {
-    this.repairs.add(repair);
+  /** `effect` is the change that the repair has led to. A step of a larger repair appears only in the diagram. */
+  addRepair(repair: Repair, effect: Pick<Mark, 'kind' | 'atMs'>, { isStep = false } = {}): void {
+    if (!isStep) this.repairs.add(repair);
     this.addChange({ ...effect, member: repair.members[0] ?? 0, sentence: describeRepair(repair) });
   }
 
@@ -385,19 +399,17 @@ export class Failure {
     this.#changedAtMs = nowMs;
     const isObserved = isObservedCause(reported);
     // The election can be reported before its cause.
-    const cause = {
-      ...reported,
-      leader: this.#causes.some(isObservedCause) ? this.outcome.leader : this.leaderBefore,
-    };
+    const elected = this.#causes.some(isObservedCause)
+      ? this.elections.events.findLast(({ atMs }) => atMs <= reported.atMs)
+      : undefined;
+    const cause = { ...reported, leader: elected?.members[0] ?? this.leaderBefore };
     if (cause.fault !== undefined && isCutKind(cause.fault.kind) && this.#joinCut(nowMs)) return;
     if (isObserved) {
       for (const id of cause.members) this.#affected.add(id);
       this.marks.add(markOfCause(cause, describeCause(cause)));
     }
-    const hasRoom = isObserved
-      ? this.#causes.length < causesMax
-      : !this.#causes.some(({ kind }) => kind === cause.kind);
-    if (hasRoom) this.#causes.push(cause);
+    if (this.#causes.length < causesMax && (isObserved || isNewSymptom(cause, this.#causes)))
+      this.#causes.push(cause);
   }
 
   /** Returns whether the fault belongs to the previous cut. Otherwise it is the next cause, and begins a cut. */

@@ -1,5 +1,6 @@
 /** The repairs of a failure: who has made each one, and its texts. */
 
+import type { ChangeKind, EnsembleChange } from '#api/ensemble/changes.ts';
 import { faultCatalogue } from '#api/faults/catalogue.ts';
 import type { ComponentRepair, FaultRecord } from '#api/faults/faults.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
@@ -64,9 +65,37 @@ export class RepairActors {
     const by = running?.by ?? (announced === undefined ? unannounced : 'autopilot');
     const start = announced === 'restart' ? messages.restarted : messages.started;
     const other = kind === 'memberResumed' ? messages.resumed : messages.stopped;
-    const action = kind !== 'memberStarted' ? other : running?.kind === 'replace' ? messages.replaced : start;
+    const action = kind === 'memberStarted' ? start : other;
     return { atMs, members: [id], by: facts['external'] === true ? 'outside' : by, action };
   }
+}
+
+export function operationRepair(operation: 'recovery' | 'rebuild', atMs: number): Repair {
+  const action = operation === 'recovery' ? messages.beganRecovery : messages.beganRebuild;
+  return { atMs, members: [], by: 'operator', action };
+}
+
+const changeActions: Readonly<Record<ChangeKind, Record<'changeFinished' | 'changeFailed', MemberAction>>> = {
+  add: { changeFinished: messages.added, changeFailed: messages.failedToAdd },
+  promote: { changeFinished: messages.promoted, changeFailed: messages.failedToPromote },
+  remove: { changeFinished: messages.removed, changeFailed: messages.failedToRemove },
+  replace: { changeFinished: messages.replaced, changeFailed: messages.failedToReplace },
+};
+
+/**
+ * The repair of a membership change, once its outcome is known. A change that has caused the failure repairs it only
+ * by completing a replacement.
+ */
+export function changeRepair(
+  { kind, atMs }: EnsembleEvent,
+  change: EnsembleChange | null,
+  failedAtMs: number,
+): Repair | null {
+  if (change === null || (kind !== 'changeFinished' && kind !== 'changeFailed')) return null;
+  const isCause = change.startedAtMs <= failedAtMs;
+  if (isCause && (change.kind !== 'replace' || kind === 'changeFailed')) return null;
+  const { member, by } = change;
+  return { atMs, members: [member], by, action: changeActions[change.kind][kind] };
 }
 
 const componentActions: Readonly<Record<ComponentRepair['component'], MemberAction>> = {

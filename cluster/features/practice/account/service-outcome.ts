@@ -32,8 +32,6 @@ const findingsNamedMax = 3;
 const earlierRolesMs = 1_000;
 
 export class ServiceOutcome {
-  /** The last leader, also while there is none. */
-  leader: number | null;
   writesStopped: FailureSummary['writesStopped'] = { durationMs: 0, isOngoing: false, isLowerBound: false };
   readonly #local: LocalTimeline;
   /** The stops of the writes, with the unobserved times beside them. */
@@ -48,8 +46,7 @@ export class ServiceOutcome {
   /** The first election, which later repairs do not change. */
   #takeover: (Leader & { readonly atMs: number }) | null = null;
 
-  constructor(leader: number | null, local: LocalTimeline) {
-    this.leader = leader;
+  constructor(local: LocalTimeline) {
     this.#local = local;
   }
 
@@ -63,7 +60,6 @@ export class ServiceOutcome {
     leader: Leader,
     { atMs, engine }: { readonly atMs: number; readonly engine: EngineName },
   ): DisplayText {
-    this.leader = leader.id;
     this.#hadElection = true;
     if (!this.#wasRepaired) this.#takeover ??= { ...leader, atMs };
     const text = this.#isRecovering ? messages.forcedElection : messages.election;
@@ -84,8 +80,9 @@ export class ServiceOutcome {
   /** `range` reaches from the first cause to the present. */
   observe(view: EnsembleView, range: TimeRange, elections: readonly LaneMark[]): void {
     const { lanes } = this.#local;
-    // A stop can begin before its cause is reported.
-    const fromMs = Math.min(range.fromMs, lanes.writes.stops(range, range.toMs)[0]?.fromMs ?? range.fromMs);
+    // A stop can begin before its cause is reported. The instant before it shows that its start is known.
+    const stoppedAtMs = lanes.writes.stops(range, range.toMs)[0]?.fromMs ?? range.toMs + 1;
+    const fromMs = Math.min(range.fromMs, stoppedAtMs - 1);
     const writes = lanes.writes.spans({ ...range, fromMs }, range.toMs);
     const isUnobserved = writes.some(({ state }) => state === 'unknown');
     const isOngoing = lanes.writes.isStopped(range.toMs);
@@ -101,11 +98,15 @@ export class ServiceOutcome {
   }
 
   /** The lanes from which the opening of the account is derived. */
-  record(range: TimeRange): Pick<Evidence, 'range' | 'members' | 'writes' | 'stops'> {
+  record(
+    range: TimeRange,
+  ): Pick<Evidence, 'range' | 'members' | 'voters' | 'operations' | 'writes' | 'stops'> {
     const { lanes } = this.#local;
     return {
       range,
       members: lanes.members({ ...range, fromMs: range.fromMs - earlierRolesMs }),
+      voters: lanes.voters.spans(range),
+      operations: lanes.operations.spans(range),
       writes: lanes.writes.spans(range, range.toMs),
       stops: this.stops,
     };
@@ -178,12 +179,16 @@ export function describeState(view: EnsembleView): DisplayText | null {
   );
   const lacksOnlyLeader = leader === null && running.length >= majorityOf(health.total);
   const mayLead = running.some(({ report }) => report?.repairing !== true);
-  const named = findings
+  const texts = findings
     .filter(({ kind }) => !lacksOnlyLeader || mayLead || kind !== 'memberRepairing')
-    .slice(0, findingsNamedMax)
     .map((finding) =>
       finding.kind === 'partitioned' ? partitionText(finding.groups) : findingText(finding, engine),
     );
+  const count = texts.length - findingsNamedMax;
+  const named = [
+    ...texts.slice(0, findingsNamedMax),
+    ...(count > 0 ? [messages.moreFindings({ count })] : []),
+  ];
   const sentences = [
     ...(named.length === 0 ? [] : [messages.stillBroken({ findings: joinText(named, '; ') })]),
     ...(lacksOnlyLeader && !mayLead ? [messages.nobodyMayLead] : []),

@@ -50,6 +50,8 @@ type PastValue = CommandOutput<'znode.getAt'>;
 export interface BackupServiceOptions extends ChangeEnvironment {
   readonly offline: JobRunner;
   readonly event: (event: NewEvent) => void;
+  /** Runs the replacement of the whole tree, so that the account does not take its stops for a failure. */
+  readonly duringRestore: <Value>(restore: () => Promise<Value>) => Promise<Value>;
   /** Reports that a restore rolled the ensemble back. */
   readonly onRollback: (cut: PermittedRollback) => void;
 }

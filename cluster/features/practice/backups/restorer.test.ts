@@ -63,6 +63,7 @@ function createRestorer(script: (readonly JobMessage[])[]) {
     sources: new TreeSources({ ...environment, offline, backupStore: new BackupStore(dataFolder) }),
     takeSafetyBackup: async () => fail(conflict),
     event: (event) => events.push(event),
+    duringRestore: (restore) => restore(),
     onRollback: () => undefined,
   });
   return { restorer, events };

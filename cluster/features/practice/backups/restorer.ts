@@ -38,6 +38,8 @@ export interface RestorerOptions extends ChangeEnvironment {
   /** Takes a safety backup of the current tree, or of the tree as of `upTo`. */
   readonly takeSafetyBackup: (upTo: string | null) => Outcome<BackupView>;
   readonly event: (event: NewEvent) => void;
+  /** Runs the replacement of the whole tree, so that the account does not take its stops for a failure. */
+  readonly duringRestore: <Value>(restore: () => Promise<Value>) => Promise<Value>;
   /** Reports that a restore rolled the ensemble back. */
   readonly onRollback: (cut: PermittedRollback) => void;
 }
@@ -176,10 +178,12 @@ export class Restorer {
     { source }: { readonly source: JobSource },
     { plan, before }: { readonly plan: Plan; readonly before: SafetyBackup },
   ): Outcome<RestoreOutcome> {
-    const { sources, takeSafetyBackup, onRollback } = this.#options;
+    const { sources, takeSafetyBackup, duringRestore, onRollback } = this.#options;
     const noted = this.noteDeletion(['/']);
     if (!noted.ok) return noted;
-    const replaced = await sources.replace({ source, zxid: plan.zxid ?? '0', takeSafetyBackup, onRollback });
+    const replaced = await duringRestore(() =>
+      sources.replace({ source, zxid: plan.zxid ?? '0', takeSafetyBackup, onRollback }),
+    );
     if (!replaced.ok) return replaced;
     const { before: last, ...outcome } = replaced.value;
     return ok(this.#reportSuccess('/', { ...plan, ...outcome, ...safetyBackupFields(last ?? before) }));

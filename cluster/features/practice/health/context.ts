@@ -14,6 +14,8 @@ export interface ObservedState {
   readonly unfinished: { readonly kind: string; readonly member: number } | null;
   /** The member affected by the running membership change. */
   readonly changing: number | null;
+  /** That change is a replacement. */
+  readonly isReplacing: boolean;
   /** Settings that require a restart. */
   readonly pending: readonly { readonly member: number; readonly settings: readonly string[] }[];
   /** Members whose data directory is missing or empty. */

@@ -4,7 +4,7 @@ import type { HealthContext } from './context.ts';
 import { type HealthRule, statelessRule } from './rule.ts';
 
 export const membershipRule = statelessRule((context) => {
-  const { unknownVoters, voters, unfinished, pending, changing, members } = context;
+  const { unknownVoters, voters, unfinished, pending, changing, isReplacing, members } = context;
   const reasons: HealthReason[] = unknownVoters.map((member) => ({
     kind: 'voterUnknown',
     member,
@@ -14,6 +14,8 @@ export const membershipRule = statelessRule((context) => {
     reasons.push({ kind: 'changeUnfinished', change: unfinished.kind, member: unfinished.member });
   for (const { member, settings } of pending)
     reasons.push({ kind: 'restartPending', member, settings: [...settings] });
+  // The remaining voters work, but the ensemble lacks one until the replacement has been promoted.
+  if (changing !== null && isReplacing) reasons.push({ kind: 'replacementRunning', member: changing });
   if (changing !== null || unfinished !== null) return reasons;
   if (voters.size % 2 === 0) reasons.push({ kind: 'evenVoters', voters: voters.size });
   for (const { id, membership } of members)

@@ -62,6 +62,7 @@ export class StateCollector {
       members: members.map((member) => this.#time.normalize(member)),
       unfinished,
       changing: current?.state === 'running' ? current.member : null,
+      isReplacing: current?.kind === 'replace',
       pending,
       ...this.#checkDirectories(members, nowMs),
       clearing: this.#cleanup.observe(workload.view().state, nowMs),

@@ -96,6 +96,27 @@ export class LocalTimeline {
     return term === this.#firstWrites.term ? Math.min(atMs, ...this.#firstWrites.byMember.values()) : atMs;
   }
 
+  /** The exit of a member is reported after it has happened, and the lanes may already show its effects. */
+  exited(member: number, atMs: number, nowMs: number): void {
+    const { lanes } = this;
+    const range = { fromMs: atMs - 1, toMs: nowMs + 1 };
+    const terms = lanes
+      .members(range)
+      .flatMap((lane) => lane.spans.flatMap((span) => (span.state === 'leader' ? { ...lane, ...span } : [])))
+      .sort((a, b) => (a.term ?? 0) - (b.term ?? 0));
+    const led = terms.findLast(({ fromMs }) => fromMs < atMs);
+    lanes.correct(member, atMs, { ...unknownMember, state: 'down' });
+    if (led?.member !== member) return;
+    const resumedAtMs =
+      lanes.writes.latest === 'available'
+        ? (lanes.writes.stops(range, nowMs).at(-1)?.toMs ??
+          terms.find((it) => it.member !== member && it.fromMs >= atMs)?.fromMs)
+        : undefined;
+    lanes.writes.set(atMs, 'stopped');
+    if (resumedAtMs === undefined) this.#endedTerm = led.term;
+    else lanes.writes.set(resumedAtMs, 'available');
+  }
+
   /** Returns the state of the writes. `known` replaces it, if the view withholds the reason for a stop. */
   update(view: EnsembleView, atMs: number, known?: Observation['writes']): Observation['writes'] {
     for (const { id } of view.members.filter((member) => !('pid' in member.process))) {
@@ -123,7 +144,9 @@ export class LocalTimeline {
       state === 'available' && stalledSinceMs !== null
         ? ({ state: 'stopped', sinceMs: stalledSinceMs } as const)
         : { state: this.#isStarting ? null : state, sinceMs: isWorse ? changedAtMs : atMs };
-    this.lanes.observe({ atMs, members, writes: known ?? writes });
+    const excluded = view.members.flatMap(({ id, membership }) => (membership === 'voter' ? [] : id));
+    const voters = { count: view.health.total, excluded };
+    this.lanes.observe({ atMs, members, voters, writes: known ?? writes });
     return writes;
   }
 

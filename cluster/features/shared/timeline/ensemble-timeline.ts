@@ -16,11 +16,21 @@ import { type Availability, WriteLane } from './write-lane.ts';
 
 export type MemberState = Omit<MemberSpan, keyof TimeRange>;
 
+export interface Voters {
+  readonly count: number;
+  /** The members that have a lane, and are known to have no vote. */
+  readonly excluded: readonly number[];
+}
+
+/** A repair that replaces the data, and itself stops members or the writes for that. */
+export type Operation = 'recovery' | 'rebuild' | 'restore';
+
 /** `sinceMs` is earlier than the observation if a change was noticed late. */
 export interface Observation {
   readonly atMs: number;
   /** The state is null during the start of an ensemble, which is no stop. */
   readonly writes: { readonly state: Availability | null; readonly sinceMs: number };
+  readonly voters: Voters;
   readonly members: ReadonlyMap<number, { readonly value: MemberState; readonly sinceMs: number }>;
 }
 
@@ -46,6 +56,8 @@ export class EnsembleTimeline {
   readonly writes = new WriteLane();
   /** The times in which Muster itself observed nothing, for example because the computer slept. */
   readonly gaps = new RangeSet(changesMax);
+  readonly voters = new Track<Voters>(changesMax, null);
+  readonly operations = new Track<{ readonly kind: Operation }>(changesMax, null);
   readonly #members = new Map<number, Track<MemberState>>();
   readonly #gapMsMin: number;
   #observed: TimeRange | null = null;
@@ -79,8 +91,14 @@ export class EnsembleTimeline {
     return { fromMs: Math.min(this.#observed?.fromMs ?? nowMs, nowMs), toMs: nowMs };
   }
 
-  observe({ atMs, writes, members }: Observation): void {
+  /** Replaces the states of a member from `atMs` on. */
+  correct(member: number, atMs: number, state: MemberState): void {
+    this.#members.get(member)?.set(atMs, state);
+  }
+
+  observe({ atMs, writes, voters, members }: Observation): void {
     this.#markGap(atMs);
+    this.voters.set(atMs, voters);
     const fromMs = Math.min(this.#observed?.fromMs ?? atMs, atMs);
     this.#observed = { fromMs, toMs: atMs };
     if (writes.state !== null) this.writes.set(Math.max(fromMs, writes.sinceMs), writes.state);

@@ -22,8 +22,6 @@ interface Options {
   readonly quietMsMin: number;
   /** The members report by themselves, so an unknown state means that one is silent. */
   readonly hasReports: boolean;
-  /** The number of voters. */
-  readonly voterCount: number;
   /** The losses that the lanes do not show, and the work that they leave. */
   readonly known?: (period: TimeRange) => Pick<Evidence, 'consequences' | 'remaining'>;
   readonly otherMarks?: readonly LaneMark[];
@@ -75,9 +73,12 @@ export function readObservedLanes(
       it.state === 'stopped' && covers(it) && (it.toMs - it.fromMs >= briefMsMax || it.toMs >= toMs);
     return state === 'unknown' ? options.hasReports : !writes.some(isLongStop);
   };
-  const changed = joinChanges(members.flatMap((lane) => changesOf(lane, isFailure))).map((change) =>
-    datedByStop(change, writes),
-  );
+  const operations = lanes.operations.spans(recorded);
+  const isRepairStep = ({ name, atMs }: Change) =>
+    changes[name].kind === 'fault' && operations.some(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs);
+  const changed = joinChanges(
+    members.flatMap((lane) => changesOf(lane, isFailure)).filter((change) => !isRepairStep(change)),
+  ).map((change) => datedByStop(change, writes));
   const marks = [...changed.map(markOf), ...electionMarks(members), ...otherMarks].sort(
     (a, b) => a.atMs - b.atMs,
   );
@@ -104,7 +105,8 @@ export function readObservedLanes(
   const opening = openAccount({
     range: during,
     members: lanes.members({ ...during, fromMs: during.fromMs - 1 }),
-    voterCount: options.voterCount,
+    voters: lanes.voters.spans(recorded),
+    operations,
     networks: [],
     writes: lanes.writes.spans(during, nowMs),
     stops: stops.filter(({ toMs }) => toMs > period.fromMs),

@@ -33,6 +33,8 @@ export interface Evidence extends MemberRecord {
   readonly isOver: boolean;
   /** The remaining work that the states of the members do not show. */
   readonly remaining: readonly DisplayText[];
+  /** The members of which `remaining` says more than their states. */
+  readonly described?: readonly number[];
 }
 
 /** Of many stops, the account explains the longest with different reasons. */
@@ -53,10 +55,12 @@ export function openAccount(evidence: Evidence): AccountOpening {
   );
   const ofStops = explained
     .toSorted((a, b) => Number(b.lacksMajority) - Number(a.lacksMajority))
-    .flatMap(({ text, needsCause }) => (needsCause ? joinText([cause, text], ' ') : text));
+    .filter(({ text }, index, all) => all.findIndex((it) => String(it.text) === String(text)) === index)
+    .slice(0, stopReasonsMax)
+    .flatMap(({ text, needsCause }) => (needsCause ? [cause, text] : text));
   const reasons = [
     ...(worst.reason === undefined ? [] : [worst.reason]),
-    ...uniqueTexts(ofStops).slice(0, stopReasonsMax),
+    ...ofStops,
     ...(withoutStop?.text === undefined ? [] : [withoutStop.text]),
   ];
   return {
@@ -106,7 +110,7 @@ function troubleOf({ state, condition }: MemberSpan) {
 }
 
 function stateSentences(evidence: Evidence, isStopped: boolean): readonly DisplayText[] {
-  const { members, writes, stops, isOver, remaining, range } = evidence;
+  const { members, writes, stops, isOver, remaining, described = [], range } = evidence;
   const served = stops.length > 0 ? [messages.writesBack] : [];
   if (isOver)
     return [...served, ...(remaining.length === 0 ? [messages.over] : [messages.ensembleOver]), ...remaining];
@@ -114,6 +118,7 @@ function stateSentences(evidence: Evidence, isStopped: boolean): readonly Displa
     members.flatMap(({ member, spans }) => {
       const last = spans.at(-1);
       const state = last === undefined || last.toMs < range.toMs ? null : troubleOf(last);
+      if (described.includes(member)) return [];
       // While nobody leads, a member without a leader needs no repair of its own.
       return state === null || (isStopped && state === 'electing') ? [] : { member, state };
     }),

@@ -3,6 +3,7 @@ import type { Lanes, MemberSpan, TimeRange } from '#api/history/timeline.ts';
 import { majorityOf } from '#base/majority.ts';
 import { asTitle, type DisplayText, joinText } from '#i18n/message.ts';
 import { openingMessages as messages } from '#i18n/messages/opening.en.ts';
+import type { Operation, Voters } from './ensemble-timeline.ts';
 import { describeCuts, groupsOf, type Network, peersOf } from './link-cuts.ts';
 import { nameMembers } from './member-names.ts';
 
@@ -11,7 +12,10 @@ export interface MemberRecord {
   readonly range: TimeRange;
   /** The lanes begin shortly before the failure, so that they show the earlier roles. */
   readonly members: Lanes['members'];
-  readonly voterCount: number;
+  /** The membership changes during a repair, so each instant is judged by its own voters. */
+  readonly voters: readonly (TimeRange & Voters)[];
+  /** What happens to the members during these is a part of the repair, and never the reason for a stop. */
+  readonly operations: readonly (TimeRange & { readonly kind: Operation })[];
   /** The times in which links were cut. A drill and a connection do not observe the links. */
   readonly networks: readonly (TimeRange & Network)[];
 }
@@ -31,6 +35,7 @@ type Absence = { readonly member: number; readonly state: (typeof absences)[numb
 
 /** The voters at one instant. `quorum` is the largest set that one running voter could reach. */
 interface Moment {
+  readonly total: number;
   readonly absent: readonly Absence[];
   readonly network: Network | undefined;
   readonly quorum: readonly number[];
@@ -40,11 +45,14 @@ interface Moment {
 const covers = ({ fromMs, toMs }: TimeRange, atMs: number) => fromMs <= atMs && atMs < toMs;
 const hasRole = ({ state }: MemberSpan) => state === 'leader' || state === 'follower' || state === 'learner';
 
-function momentAt({ members, networks }: MemberRecord, atMs: number): Moment {
+function momentAt({ members, networks, voters: memberships }: MemberRecord, atMs: number): Moment {
+  const { count: total = members.length, excluded = [] } =
+    memberships.findLast(({ fromMs }) => fromMs <= atMs) ?? memberships[0] ?? {};
   const voters = members.flatMap(({ member, spans }) => {
     const role = spans.findLast((span) => span.fromMs <= atMs && hasRole(span)) ?? spans.find(hasRole);
     const span = spans.find((it) => covers(it, atMs));
-    return span === undefined || role?.state === 'learner' ? [] : { member, state: span.state };
+    const hasVote = role?.state !== 'learner' && !excluded.includes(member);
+    return span !== undefined && hasVote ? { member, state: span.state } : [];
   });
   const absent = voters.filter((voter): voter is Absence => absences.some((it) => it === voter.state));
   const running = voters.flatMap((voter) => (absent.includes(voter as Absence) ? [] : voter.member));
@@ -55,19 +63,34 @@ function momentAt({ members, networks }: MemberRecord, atMs: number): Moment {
     )
     .sort((a, b) => b.length - a.length);
   const outside = voters.flatMap(({ member }) => (quorum.includes(member) ? [] : member));
-  return { absent, network, quorum, outside };
+  return { total, absent, network, quorum, outside };
 }
 
-/** The instant of the range with the fewest usable voters. Of equal ones, it is the one that lasted longest. */
-function worstMoment(record: MemberRecord, range: TimeRange): Moment {
-  const changes = [...record.members.flatMap(({ spans }) => spans), ...record.networks]
+const lacksMajority = ({ total, outside }: Moment) => total - outside.length < majorityOf(total);
+
+/**
+ * The state that explains the range. Without a majority, it is the one that lasted longest, because a further member
+ * that was briefly away changes nothing. Otherwise it is the one with the fewest usable voters. Null if an operation
+ * covers the whole range.
+ */
+function decisiveMoment(record: MemberRecord, range: TimeRange): Moment | null {
+  const { members, networks, voters, operations } = record;
+  const changes = [...members.flatMap(({ spans }) => spans), ...networks, ...voters, ...operations]
     .flatMap(({ fromMs, toMs }) => [fromMs, toMs])
     .filter((atMs) => covers(range, atMs));
   const times = [...new Set([range.fromMs, ...changes])].sort((a, b) => a - b);
-  const rank = ({ outside, network }: Moment) => 2 * outside.length + Number(network !== undefined);
-  return times
-    .map((atMs, index) => ({ ...momentAt(record, atMs), ms: (times[index + 1] ?? range.toMs) - atMs }))
-    .reduce((worst, next) => ((rank(next) - rank(worst) || next.ms - worst.ms) > 0 ? next : worst));
+  const states = new Map<string, Moment & { readonly ms: number }>();
+  for (const [index, atMs] of times.entries()) {
+    if (operations.some((it) => covers(it, atMs))) continue;
+    const moment = momentAt(record, atMs);
+    const key = JSON.stringify([moment.total, moment.absent, moment.network?.cuts]);
+    states.set(key, { ...moment, ms: (states.get(key)?.ms ?? 0) + (times[index + 1] ?? range.toMs) - atMs });
+  }
+  const rank = (moment: Moment) =>
+    lacksMajority(moment)
+      ? Number.MAX_SAFE_INTEGER
+      : 2 * moment.outside.length + Number(moment.network !== undefined);
+  return [...states.values()].sort((a, b) => rank(b) - rank(a) || b.ms - a.ms)[0] ?? null;
 }
 
 export function groupByState<State>(items: readonly { readonly member: number; readonly state: State }[]) {
@@ -102,13 +125,20 @@ function leaderBefore({ members }: MemberRecord, atMs: number): number | null {
   return terms.sort((a, b) => (b.term ?? 0) - (a.term ?? 0) || b.fromMs - a.fromMs)[0]?.member ?? null;
 }
 
+const operationTexts: Readonly<Record<Operation, DisplayText>> = {
+  recovery: messages.stoppedByRecovery,
+  rebuild: messages.stoppedByRebuild,
+  restore: messages.stoppedByRestore,
+};
+
 export function reasonOfStop(record: MemberRecord, stop: TimeRange): StopReason {
-  const moment = worstMoment(record, stop);
-  const { absent, network, outside } = moment;
-  const total = record.voterCount;
   const leader = leaderBefore(record, stop.fromMs);
-  const reason = { members: outside, leader, lacksMajority: false, needsCause: false };
-  if (total - outside.length < majorityOf(total)) {
+  const reason = { members: [], leader, lacksMajority: false, needsCause: false };
+  const operation = record.operations.find((it) => covers(it, stop.fromMs));
+  const moment = operation === undefined ? decisiveMoment(record, stop) : null;
+  if (moment === null) return { ...reason, text: operationTexts[operation?.kind ?? 'recovery'] };
+  const { total, absent, network, outside } = moment;
+  if (lacksMajority(moment)) {
     const isSplit = network !== undefined && total - absent.length >= majorityOf(total);
     return {
       ...reason,
@@ -129,7 +159,7 @@ export function reasonOfStop(record: MemberRecord, stop: TimeRange): StopReason 
   const spans = record.members.find(({ member }) => member === leader)?.spans ?? [];
   const hasLed = spans.some((span) => span.state === 'leader' && covers(span, (stop.fromMs + stop.toMs) / 2));
   const text = hasLed ? messages.noCommit({ member: leader }) : messages.noLeader;
-  return { ...reason, members: [], needsCause: true, text };
+  return { ...reason, needsCause: true, text };
 }
 
 function splitText({ absent, network }: Moment & { readonly network: Network }, leader: number | null) {
@@ -155,10 +185,10 @@ export function reasonWithoutStop(record: MemberRecord): {
   readonly members: readonly number[];
   readonly text?: DisplayText;
 } {
-  const moment = worstMoment(record, record.range);
-  const { outside: members, network } = moment;
+  const moment = decisiveMoment(record, record.range);
+  if (moment === null) return { members: [] };
+  const { total, outside: members, network } = moment;
   if (members.length === 0 && network === undefined) return { members };
-  const total = record.voterCount;
   const count = total - members.length;
   const cause = obstacleText(moment, leaderBefore(record, record.range.fromMs));
   const text =

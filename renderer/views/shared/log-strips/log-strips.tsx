@@ -4,8 +4,9 @@ import { type CSSProperties, type MouseEvent, useRef } from 'react';
 import type { EngineName } from '#api/engine/engines.ts';
 import { entriesBetween, reportedValue } from '#api/engine/reported-values.ts';
 import type { EnsembleView, MemberView } from '#api/ensemble/ensemble.ts';
+import { hasLostLog, type Lag, memberLag } from '#api/ensemble/lag.ts';
 import type { IndexRange } from '#api/history/log.ts';
-import { countBelow, countIndexes, mergeRanges } from '#api/history/log-ranges.ts';
+import { countIndexes } from '#api/history/log-ranges.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { routeHash } from '#renderer/store/route.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
@@ -17,7 +18,7 @@ import { useFormatIndex } from '../../logs-screen/raft-log/use-log-format.ts';
 import { selectFailures } from '../commands/use-failures.ts';
 import { useOperations } from '../context/operations-context.tsx';
 import { useIsReplay } from '../context/replay-context.tsx';
-import { lagWarningThreshold } from '../member-display/lag-figure.tsx';
+import { lagWarningThreshold, useLagNote } from '../member-display/lag-figure.tsx';
 import { conditionOf, isCurrent } from '../member-display/member-state.ts';
 import { TermsTooltip } from '../text/term.tsx';
 import { type Column, divergenceOf, runAt, type StripLog, stripColumns } from './strip-layout.ts';
@@ -30,13 +31,11 @@ const logOf = ({ report }: MemberView): StripLog => ({
   commit: report?.commit ?? 0,
 });
 
-/** The last report of a member whose data is gone describes a log that no longer exists. */
-const hasNoData = ({ health }: EnsembleView, id: number) =>
-  health.reasons.some((it) => it.kind === 'directoryRefused' && it.member === id && it.problem === 'missing');
-
 export function LogStrips({ ensemble }: { readonly ensemble: EnsembleView }) {
   const { engine, leader } = ensemble;
-  const members = ensemble.members.map((it) => (hasNoData(ensemble, it.id) ? { ...it, report: null } : it));
+  const members = ensemble.members.map((it) =>
+    hasLostLog(it, ensemble.health) ? { ...it, report: null } : it,
+  );
   const t = useTranslate();
   const { navigate } = useOperations();
   const frame = useRef<HTMLDivElement>(null);
@@ -86,7 +85,8 @@ export function LogStrips({ ensemble }: { readonly ensemble: EnsembleView }) {
               columns={columns}
               leaderLog={leaderLog}
               discarded={isPast ? undefined : discarded?.find((change) => change.member === member.id)}
-              hasNoData={hasNoData(ensemble, member.id)}
+              hasNoData={hasLostLog(member, ensemble.health)}
+              lag={memberLag(member.id, ensemble)}
               isLow={members.length > 3}
             />
           ))}
@@ -104,6 +104,7 @@ function Strip(props: {
   /** What the member has discarded in the latest failure. */
   readonly discarded: { readonly count: number; readonly index: number | null } | undefined;
   readonly hasNoData: boolean;
+  readonly lag: Lag | null;
   readonly isLow: boolean;
 }) {
   const t = useTranslate();
@@ -112,9 +113,8 @@ function Strip(props: {
   const log = logOf(member);
   const last = log.runs.at(-1);
   const diverged = divergenceOf(log, leaderLog);
-  const leaderRanges = mergeRanges(leaderLog?.runs ?? []);
-  const behind = countIndexes(leaderRanges) - countBelow(leaderRanges, (last?.to ?? 0) + 1);
   const isRunning = isCurrent(conditionOf(member, null));
+  const behind = useLagNote(props.lag, { isRunning });
   const position = (field: 'last' | 'persisted' | 'commit' | 'applied') =>
     member.report && reportedValue(engine, member.report, field);
   const unstored = entriesBetween(engine, position('persisted'), position('last')) ?? 0;
@@ -123,15 +123,12 @@ function Strip(props: {
     props.hasNoData && { text: t('strips.noData'), color: 'text-bad' },
     last === undefined && { text: t('common.unknown'), color: 'text-ink-3' },
     diverged && { text: t('strips.diverged', { count: countIndexes([diverged]) }), color: 'text-bad' },
-    behind > (isRunning ? lagWarningThreshold : 0) && {
-      text: t('overview.behind', { count: behind }),
-      color: 'text-warn',
-    },
     unstored > lagWarningThreshold && { text: t('strips.unstored', { count: unstored }), color: 'text-warn' },
     unapplied > lagWarningThreshold && {
       text: t('strips.unapplied', { count: unapplied }),
       color: 'text-warn',
     },
+    behind !== null && { text: behind, color: 'text-warn' },
     discarded && {
       text: t('strips.discarded', { count: discarded.count }),
       color: 'text-warn',

@@ -3,6 +3,7 @@ import { memberLag, remoteServerLag } from '#api/ensemble/lag.ts';
 import type { RemoteServerStats } from '#api/remote/remote-status.ts';
 import { sampleMember, sampleRemote, sampleReport } from '#renderer/store/testing/samples.ts';
 
+const health = { reasons: [] };
 const exactly = (count: number) => ({ count, isLowerBound: false });
 const atLeast = (count: number) => ({ count, isLowerBound: true });
 const up = (mode: string, zxid: string) => ({
@@ -31,7 +32,26 @@ it.each([
   [null, [atLeast(67), null, atLeast(967)]],
 ])('gives the lag of local members under the leader %s', (leader, lags) => {
   const members = [1_000, 1_067, 100].map((zxid, index) =>
-    sampleMember(index + 1, { report: sampleReport({ commit: zxid, applied: zxid }) }),
+    sampleMember(index + 1, { report: sampleReport({ last: zxid, commit: zxid, applied: zxid }) }),
   );
-  expect(members.map(({ id }) => memberLag(id, { engine: 'zookeeper', members, leader }))).toEqual(lags);
+  expect(members.map(({ id }) => memberLag(id, { engine: 'zookeeper', members, leader, health }))).toEqual(
+    lags,
+  );
+});
+
+it('counts only the entries that a restarted survivor lacks, and none for a log that is gone', () => {
+  const members = [
+    sampleMember(1, { report: sampleReport({ last: 200, commit: 200, applied: 200 }) }),
+    sampleMember(2, { report: sampleReport({ last: 150, commit: 0, applied: 0 }) }),
+    sampleMember(3, { membership: 'lost', report: sampleReport({ last: 900, commit: 900, applied: 5 }) }),
+  ];
+  const reasons = [
+    { kind: 'directoryRefused', member: 1, problem: 'missing', lastOutput: null, sinceMs: 0 },
+  ] as const;
+  const view = { engine: 'raft', members, leader: null } as const;
+  expect(members.map(({ id }) => memberLag(id, { ...view, health: { reasons: [...reasons] } }))).toEqual([
+    null,
+    atLeast(50),
+    null,
+  ]);
 });

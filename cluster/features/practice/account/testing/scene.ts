@@ -4,6 +4,7 @@ import type { CommandInput } from '#api/commands.ts';
 import type { EngineName } from '#api/engine/engines.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { type Fault, type FaultRecord, faultRequest } from '#api/faults/faults.ts';
+import type { HealthReason } from '#api/findings/health.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { epochZxids } from '#api/history/log-ranges.ts';
 import { lanes, type TimeRange } from '#api/history/timeline.ts';
@@ -106,10 +107,21 @@ export class Scene {
     this.event('leaderElected', 1, { term: 2 });
   }
 
-  set(members: readonly SampleMember[], level: EnsembleView['health']['level']): this {
+  set(
+    members: readonly SampleMember[],
+    level: EnsembleView['health']['level'],
+    findings: readonly HealthReason[] = [],
+  ): this {
     const views = sampleMembers(members, this.nowMs);
     const leader = views.find(({ report }) => report?.role === 'leader')?.id ?? null;
-    this.view = { ...this.view, members: views, leader, health: { ...this.view.health, level, total: 3 } };
+    const total = views.filter(({ membership }) => membership === 'voter').length;
+    const reasons = findings.map((finding) => ({ ...finding, sinceMs: this.nowMs }));
+    this.view = {
+      ...this.view,
+      members: views,
+      leader,
+      health: { ...this.view.health, level, total, reasons },
+    };
     return this;
   }
 

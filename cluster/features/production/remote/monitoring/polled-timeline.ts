@@ -63,7 +63,6 @@ export class PolledTimeline {
   /** The leader that does not answer while its followers keep their role. */
   #silentLeader: { readonly id: number; readonly sinceMs: number } | null = null;
   #hadMajority = true;
-  #voterCount = 0;
   /** Keeper and Muster's own members keep their clients connected for a while without a leader. */
   #isApache = true;
   /** When Muster's session lost its connection, and to which server, until a poll has shown why. */
@@ -104,7 +103,6 @@ export class PolledTimeline {
   update(servers: readonly RemoteServerStatus[], health: PolledHealth, atMs: number): void {
     const lanes = this.#lanes;
     const isObserved = health.unknownReason === undefined;
-    this.#voterCount = health.total;
     for (const { state } of servers)
       if (state.kind === 'answered') this.#isApache = state.product === 'zookeeper' && !state.isMuster;
     const epochs = servers.flatMap(({ state }) => (state.kind === 'answered' && epochOf(state)) || []);
@@ -127,6 +125,7 @@ export class PolledTimeline {
       lanes.observe({
         atMs,
         writes: { state: writes, sinceMs: lostMs },
+        voters: { count: health.total, excluded: [] },
         members: new Map(
           shown.map(({ id, value }) => [id, { value, sinceMs: id === lost?.id ? lostMs : sinceMs }]),
         ),
@@ -259,7 +258,6 @@ export class PolledTimeline {
         return { kind: 'fault', atMs: loss.atMs, members: [], label, text: asSentence(label), by: null };
       });
     return readObservedLanes(this.#lanes, input, {
-      voterCount: this.#voterCount,
       known: ({ fromMs }) => ({
         // A later failure does not hide a loss that has not been accepted.
         consequences: this.#losses
