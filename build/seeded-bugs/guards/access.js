@@ -5,6 +5,18 @@ const commandTests = ['verify/e2e/destructive-commands.test.ts'];
 /** @type {readonly import('../mutation.js').GuardBug[]} */
 export const bugs = [
   {
+    name: 'lock-holder-resumes-read-only',
+    breaks: 'a session that owns an ephemeral znode is not served without a quorum',
+    edits: [
+      {
+        file: 'cluster/engine/replica/requests/handshake.ts',
+        original: 'host.store.ephemeralCountOf(session.id) > 0',
+        replacement: 'host.store.ephemeralCountOf(session.id) < 0',
+      },
+    ],
+    tests: ['cluster/engine/replica/requests/read-only.test.ts'],
+  },
+  {
     name: 'backup-reaches-hosts-without-key',
     breaks: 'a backup from the console needs the key of the terminal',
     edits: [

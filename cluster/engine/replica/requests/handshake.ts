@@ -90,6 +90,13 @@ function connectReadOnly(host: ConnectionHost, request: ConnectRequest): Connect
       kind: 'refused',
       reason: `session ${hex(request.sessionId)} is unknown and cannot be validated without quorum`,
     };
+  // No lease covers this connection, so a leader could expire the session and give its lock to another client. The
+  // store has every znode that the client knows of, because a client that has seen a later zxid was refused.
+  if (host.store.ephemeralCountOf(session.id) > 0)
+    return {
+      kind: 'refused',
+      reason: `session ${hex(session.id)} owns ephemeral znodes and cannot be kept alive without quorum`,
+    };
   return accept({ timeoutMs, sessionId: session.id, password, readOnly: true });
 }
 

@@ -72,6 +72,23 @@ describe('a member without a quorum', () => {
     });
   });
 
+  it('does not resume the session of a lock holder until the quorum is back', () => {
+    const ensemble = new VirtualEnsemble(3);
+    const { follower } = ensemble;
+    const holder = ensemble.openSession(follower, { timeoutMs: 40_000, readOnly: true });
+    holder.request(create('/lock', { mode: 'ephemeral' }));
+    ensemble.run(200);
+    const heal = ensemble.isolate(follower);
+    ensemble.run(5_000);
+    const again = ensemble.client(follower);
+    again.connect({ readOnly: true, session: holder.session });
+    expect([holder.closed, again.closed, again.connectResponse]).toEqual([true, true, null]);
+    heal();
+    ensemble.run(2_000);
+    const resumed = ensemble.openSession(follower, { readOnly: true, session: holder.session });
+    expect(resumed.connectResponse).toMatchObject({ readOnly: false, session: holder.session });
+  });
+
   it('disconnects read-only clients when quorum returns, and only global sessions resume', () => {
     const { ensemble, follower, before, heal } = isolateFollower();
     const resumed = ensemble.openSession(follower, { readOnly: true, session: before.session });

@@ -21,6 +21,8 @@
  *
  * A client pings after T / 3, so it stays connected without a leader for at least 2 T / 3 - `marginMs` - 100 ms.
  *
+ * A read-only connection has no lease, so `handshake.ts` refuses it to a session that owns an ephemeral znode.
+ *
  * The argument does not cover these cases:
  *
  * - A member that does not run for longer than `gapMsMax` cannot close a connection in time. Its client gives up two
