@@ -54,7 +54,7 @@ import { TreeService } from '#features/practice/tree/tree-service.ts';
 import { logProcessExit } from '#features/shared/process-logs/exit-log.ts';
 import { readProcessLogs } from '#features/shared/process-logs/read-logs.ts';
 import { supervisedTarget } from '#features/shared/workload/target.ts';
-import { WorkloadService } from '#features/shared/workload/workload-service.ts';
+import { WorkloadService, type WorkloadServiceOptions } from '#features/shared/workload/workload-service.ts';
 import { nextStepErrors } from '#i18n/messages/next-step.en.ts';
 import { supervisorErrors } from '#i18n/messages/supervisor.en.ts';
 import { EnsembleMonitor } from './ensemble-monitor.ts';
@@ -194,7 +194,7 @@ export class Supervisor {
       ? new OutageRehearsal(options.rehearsal, { ...context, offline })
       : null;
     this.settings = new SettingsService({ ...context, isDrill: drill !== null });
-    this.workload = new WorkloadService({ ...context, ...workers, target: supervisedTarget(context.view) });
+    this.workload = this.#createWorkload({ ...context, ...workers });
     const sessions = () => this.accounts.clients.sessions;
     this.faults = new FaultService({
       ...context,
@@ -276,6 +276,11 @@ export class Supervisor {
         return past.ok && past.value !== null;
       },
     };
+  }
+
+  #createWorkload(context: Omit<WorkloadServiceOptions, 'target'>): WorkloadService {
+    const lostInAccounts = () => this.accounts.lostWorkloadWrites;
+    return new WorkloadService({ ...context, target: supervisedTarget(() => this.view()), lostInAccounts });
   }
 
   #restoreListeners(): Pick<BackupServiceOptions, 'duringRestore' | 'onRollback'> {

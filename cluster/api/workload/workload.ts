@@ -104,6 +104,11 @@ export const workloadVerdict = z.object({
   /** Acknowledged writes that the quorum lacks and that were not overwritten or deleted, lowest zxid first. */
   lost: z.array(lostWrite).max(lostWritesListedMax),
   lostCount: z.number(),
+  /**
+   * The workload's lost writes in the accounts of a local ensemble. They include those that leave no trace in the final
+   * tree, such as the writes to locks.
+   */
+  lostInAccounts: z.number().optional(),
   /** The lost writes that a permitted rollback explains. */
   lostByCut: z.number(),
   /** The time between the acknowledgements of the last surviving write and the last lost write. */
@@ -140,9 +145,13 @@ export const workloadVerdict = z.object({
 });
 export type WorkloadVerdict = z.infer<typeof workloadVerdict>;
 
+/** The number of lost writes that every screen and command gives. */
+export const lostTotal = ({ lostCount, lostInAccounts = 0 }: WorkloadVerdict): number =>
+  Math.max(lostCount, lostInAccounts);
+
 /** "0 lost" may be said only if every acknowledged write was verified. */
-export const isLossKnown = ({ lostCount, unjudged }: WorkloadVerdict): boolean =>
-  lostCount > 0 || unjudged === 0;
+export const isLossKnown = (verdict: WorkloadVerdict): boolean =>
+  lostTotal(verdict) > 0 || verdict.unjudged === 0;
 
 /** The last four fields are null while the game day runs. */
 const gameDayReport = gameDayMeasurements.extend({

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { WorkloadVerdict } from '#api/workload/workload.ts';
-import { verdictText } from './workload-text.ts';
+import { hasFailed, verdictText } from './workload-text.ts';
 
 const verdict: WorkloadVerdict = {
   acknowledged: 900,
@@ -21,6 +21,15 @@ const verdict: WorkloadVerdict = {
   unread: [],
   linearizability: { verdict: 'ok', summary: '', counterExample: null },
 };
+
+it('counts the lost writes that only the accounts have', () => {
+  const withLocks = { ...verdict, lostInAccounts: 7 };
+  expect(verdictText(withLocks).split('\n').slice(0, 2)).toEqual([
+    '900 writes were acknowledged; 7 were LOST.',
+    '  7 of the lost writes left no trace in the final tree, such as those to locks.',
+  ]);
+  expect(hasFailed(withLocks)).toBe(true);
+});
 
 it('does not report unverified writes as durable', () => {
   const first = (change: Partial<WorkloadVerdict>) => verdictText({ ...verdict, ...change }).split('\n')[0];

@@ -5,7 +5,13 @@ import {
   type ApplicationView,
   applicationTitles,
 } from '#api/workload/applications.ts';
-import type { GameDayReport, WorkloadSecond, WorkloadVerdict, WorkloadView } from '#api/workload/workload.ts';
+import {
+  type GameDayReport,
+  lostTotal,
+  type WorkloadSecond,
+  type WorkloadVerdict,
+  type WorkloadView,
+} from '#api/workload/workload.ts';
 import { durationText } from '#base/duration-text.ts';
 import { countText } from '../shared/count-text.ts';
 import { muster, shown } from '../shared/wording.ts';
@@ -107,8 +113,8 @@ export function statusText(view: WorkloadView): string {
 
 /** Writes discarded by a recovery or restore also count as violations. */
 function hasViolation(verdict: WorkloadVerdict): boolean {
-  const { lostCount, phantom, duplicate, broken, linearizability } = verdict;
-  const lost = lostCount + (verdict.application?.lostCount ?? 0);
+  const { phantom, duplicate, broken, linearizability } = verdict;
+  const lost = lostTotal(verdict) + (verdict.application?.lostCount ?? 0);
   return lost + phantom + duplicate + broken.length > 0 || linearizability.verdict === 'illegal';
 }
 
@@ -145,11 +151,15 @@ export function gameDayText(report: GameDayReport): string {
 export function verdictText(verdict: WorkloadVerdict): string {
   const { unknown, resurrected, lost, lostCount, linearizability } = verdict;
   const { phantom, duplicate, broken, unread, application } = verdict;
+  const traceless = lostTotal(verdict) - lostCount;
   const linearizable = { ok: 'yes', illegal: 'NO', unknown: 'unknown' }[linearizability.verdict];
   return [
     durabilityText(verdict),
     ...lost.slice(0, maxListedLosses).map(({ path, serial, zxid }) => `  ${path} (${serial}, zxid ${zxid})`),
     ...(lostCount > maxListedLosses ? [`  and ${lostCount - maxListedLosses} more`] : []),
+    ...(traceless > 0
+      ? [`  ${traceless} of the lost writes left no trace in the final tree, such as those to locks.`]
+      : []),
     `${unknown} had an unknown outcome; ${resurrected} of those were applied.`,
     ...(phantom > 0 ? [`${phantom} PHANTOM values match no accepted write.`] : []),
     ...(duplicate > 0 ? [`${duplicate} writes were applied TWICE.`] : []),
@@ -162,9 +172,13 @@ export function verdictText(verdict: WorkloadVerdict): string {
     .join('\n');
 }
 
-function durabilityText({ acknowledged, lostCount, lostByCut, unjudged }: WorkloadVerdict): string {
-  const discarded = lostByCut > 0 ? `, ${lostByCut} of them discarded by a recovery or restore` : '';
-  const lost = lostCount === 0 ? 'none were lost' : `${lostCount} were LOST${discarded}`;
+function durabilityText(verdict: WorkloadVerdict): string {
+  const { acknowledged, lostCount, lostByCut, unjudged } = verdict;
+  const total = lostTotal(verdict);
+  // The accounts have no cause for the further writes, so they share that of the others only if all have it.
+  const byCut = lostByCut === lostCount && lostByCut > 0 ? total : lostByCut;
+  const discarded = byCut > 0 ? `, ${byCut} of them discarded by a recovery or restore` : '';
+  const lost = total === 0 ? 'none were lost' : `${total} were LOST${discarded}`;
   if (unjudged === 0) return `${acknowledged} writes were acknowledged; ${lost}.`;
   const rest = unjudged < acknowledged ? ` Of the rest, ${lost}.` : '';
   return `${acknowledged} writes were acknowledged; ${unjudged} could NOT BE VERIFIED.${rest}`;

@@ -2,7 +2,7 @@
 
 import { CircleCheck, CircleHelp, OctagonX } from 'lucide-react';
 import { useRef, useState } from 'react';
-import { isLossKnown, type WorkloadVerdict } from '#api/workload/workload.ts';
+import { isLossKnown, lostTotal, type WorkloadVerdict } from '#api/workload/workload.ts';
 import { escapeControls } from '#base/command-text.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
@@ -52,7 +52,7 @@ export function VerdictSummary(props: { readonly verdict: WorkloadVerdict; reado
         <p className="text-xs">
           {t('verdict.acknowledged', { count: verdict.acknowledged })}{' '}
           {isLossKnown(verdict)
-            ? t('verdict.lost', { count: verdict.lostCount })
+            ? t('verdict.lost', { count: lostTotal(verdict) })
             : t('fact.unverified', { count: verdict.unjudged })}
         </p>
         <Button ref={button} onClick={() => setOpen(true)}>
@@ -87,7 +87,7 @@ function Verdict({ verdict }: { readonly verdict: WorkloadVerdict }) {
     { name: t('verdict.fact.acknowledged'), value: count(verdict.acknowledged) },
     {
       name: t('verdict.fact.lost'),
-      value: isLossKnown(verdict) ? count(verdict.lostCount) : t('common.unknown'),
+      value: isLossKnown(verdict) ? count(lostTotal(verdict)) : t('common.unknown'),
     },
     ...(verdict.lostCount === 0
       ? []
@@ -157,7 +157,7 @@ function LostWrites({ verdict }: { readonly verdict: WorkloadVerdict }) {
     <ScrollRegion label={t('verdict.lostWrites')} className="max-h-60 overflow-y-auto">
       <table className="w-full text-left text-xs">
         <caption className="pb-1 text-left font-medium">
-          {t('verdict.lostShown', { shown: shown.length, count: verdict.lostCount })}
+          {t('verdict.lostShown', { shown: shown.length, count: lostTotal(verdict) })}
         </caption>
         <thead className="text-ink-3">
           <tr>

@@ -127,6 +127,10 @@ export class AccountService {
     return this.#effects.clients;
   }
 
+  get lostWorkloadWrites(): number {
+    return this.#effects.lostWorkloadWrites;
+  }
+
   read({ id, all, count }: CommandInput<'account.read'>): Result<readonly FailureAccount[], ApiError> {
     const chosen = this.#failures.filter((failure) =>
       id === null

@@ -297,11 +297,23 @@ export class Effects {
       if (isWithin(deletion.writes.path, path)) deletion.state = 'restored';
   }
 
+  /** The lost writes of the workload's clients in the failures since it started. */
+  get lostWorkloadWrites(): number {
+    return this.#failuresOfWorkload
+      .flatMap(({ data }) => data.changes(Number.POSITIVE_INFINITY))
+      .flatMap(({ kind, writes }) => (kind === 'lost' ? writes : []))
+      .reduce((sum, { role, count }) => sum + (role === 'workload' ? count : 0), 0);
+  }
+
+  get #failuresOfWorkload(): readonly Failure[] {
+    return this.#failures
+      .all()
+      .filter(({ endedAtMs }) => endedAtMs === null || endedAtMs >= this.#workloadStartedAtMs);
+  }
+
   /** The workload reads its znodes back, so it also finds a write that the log has and the tree lacks. */
   #addVerdict({ atMs, facts }: EnsembleEvent): void {
-    const covered = this.#failures
-      .all()
-      .filter(({ endedAtMs }) => (endedAtMs ?? atMs) >= this.#workloadStartedAtMs);
+    const covered = this.#failuresOfWorkload;
     const isUnexplained = Number(facts['lost'] ?? 0) > 0 && covered.every(({ data }) => data.losses === 0);
     for (const failure of covered) {
       failure.verdict = { atMs, text: verdictText(facts) };

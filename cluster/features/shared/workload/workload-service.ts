@@ -6,6 +6,7 @@ import type { ApiError } from '#api/errors.ts';
 import { type ApplicationAction, isApplication } from '#api/workload/applications.ts';
 import {
   isLossKnown,
+  lostTotal,
   type PermittedRollback,
   type WorkloadRequest,
   type WorkloadVerdict,
@@ -40,6 +41,8 @@ export interface WorkloadServiceOptions extends ClientsHost {
   onChange(listener: () => void): Stop;
   isClosing(): boolean;
   event(event: NewEvent): void;
+  /** The lost writes of the running workload that the accounts list. A remote cluster has no record of them. */
+  readonly lostInAccounts?: () => number;
 }
 
 /** Receives the process's response, or an error on exit or timeout. */
@@ -205,14 +208,19 @@ export class WorkloadService {
       this.#setView({ ...this.#view, state: 'off' });
       return fail(workloadErrors.checkFailed({ problem: problemOf(response) }));
     }
-    const verdict = { ...response.value.verdict, ...(application && { application }) };
-    const { acknowledged, unknown, refused, failed, lostCount } = verdict;
+    const lostInAccounts = this.#options.lostInAccounts?.();
+    const verdict = {
+      ...response.value.verdict,
+      ...(lostInAccounts !== undefined && { lostInAccounts }),
+      ...(application && { application }),
+    };
+    const { acknowledged, unknown, refused, failed } = verdict;
     // The verdict includes responses received after the last periodic report.
     const totals = { ...this.#view.totals, acknowledged, unknown, refused, failed };
     this.#setView({ ...this.#view, state: 'off', totals });
     this.#emit('workloadStopped', {
       acknowledged,
-      ...(isLossKnown(verdict) && { lost: lostCount }),
+      ...(isLossKnown(verdict) && { lost: lostTotal(verdict) }),
       ...(verdict.unjudged > 0 && { unverified: verdict.unjudged }),
       ...(application && { application: application.summary }),
     });
