@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { assert, expect, it } from 'vitest';
 import { ByteWriter } from '#base/bytes.ts';
 import { sessionId, zxid } from '#base/ids.ts';
-import { encodeUtf8 } from '#base/utf8.ts';
+import { decodeUtf8, encodeUtf8 } from '#base/utf8.ts';
 import { openAcl } from '#engine/store/acl.ts';
 import type { ClientRequest } from '#engine/store/requests.ts';
 import { createStore } from '#engine/store/store.ts';
@@ -116,11 +116,11 @@ it.each([1, 3, 7, 30, 1_000])(
     expect(state()).toMatchObject({ session: '7', writes: 2, label: 'worker-a', waiting: null });
     const writes: unknown[] = [];
     for (const write = new WriteCursor(reports[0]?.writes ?? new Uint8Array()); write.next(); )
-      writes.push([write.zxid - 2 ** 32, write.session, write.kind, write.path]);
+      writes.push([write.zxid - 2 ** 32, write.session, write.kind, write.path, decodeUtf8(write.value)]);
     expect(writes).toEqual([
-      [1, '7', writeKinds.createEphemeral, locked.path],
-      [4, '7', writeKinds.createEphemeral, locked.path],
-      [4, '7', writeKinds.delete, '/旧'],
+      [1, '7', writeKinds.createEphemeral, locked.path, 'worker-a'],
+      [4, '7', writeKinds.createEphemeral, locked.path, 'worker-a'],
+      [4, '7', writeKinds.delete, '/旧', ''],
     ]);
   },
 );

@@ -1,4 +1,4 @@
-/** Finds the paths of an acknowledged write in its request and its reply, without decoding either. */
+/** Finds the paths and values of an acknowledged write in its request and its reply, without decoding either. */
 
 import { int32At } from '#base/frames.ts';
 import { opcodes } from '#engine/store/wire/opcodes.ts';
@@ -23,8 +23,11 @@ export function recordWrite(recorder: WriteRecorder, { request, reply, session }
   const answered = { bytes: reply.bytes, at: reply.at + replyHeaderBytes };
   const record = (opcode: number): number | null => {
     const kind = kindOf(opcode, asked);
+    if (kind === null) return null;
+    const hasValue = kind !== writeKinds.delete && kind !== writeKinds.setAcl;
+    const value = hasValue ? { bytes: asked.bytes, at: afterBuffer(asked.bytes, asked.at) } : undefined;
     // Only the reply has the name of a sequential znode.
-    if (kind !== null) recorder.add(kind, { zxid, session, path: isCreate(opcode) ? answered : asked });
+    recorder.add(kind, { zxid, session, path: isCreate(opcode) ? answered : asked, value });
     return kind;
   };
   const opcode = int32At(request.bytes, request.at + 4);
@@ -54,12 +57,13 @@ function isCreate(opcode: number): boolean {
 }
 
 function kindOf(opcode: number, body: Field): number | null {
-  if (opcode === opcodes.setData || opcode === opcodes.setAcl) return writeKinds.change;
+  if (opcode === opcodes.setData) return writeKinds.setData;
+  if (opcode === opcodes.setAcl) return writeKinds.setAcl;
   if (opcode === opcodes.delete) return writeKinds.delete;
   if (!isCreate(opcode)) return null;
   return ephemeralFlags.includes(int32At(body.bytes, lastNumberAt(opcode, body)))
     ? writeKinds.createEphemeral
-    : writeKinds.change;
+    : writeKinds.create;
 }
 
 /** The position of the flags of a create, or of the version of another operation of a `multi`. */

@@ -1,17 +1,23 @@
 /**
- * A compact record of acknowledged writes, without their data. Each record has the zxid (8 bytes), the session id (8),
- * the kind (1), and the path with its length (4). The operations of a `multi` are records with the same zxid.
+ * A compact record of acknowledged writes. Each record has the zxid (8 bytes), the session id (8), the kind (1), the
+ * path with its length (4), and the length of the value (4) with its first bytes. The length of an absent value is -1.
+ * The operations of a `multi` are records with the same zxid.
  */
 
 import { int32At } from '#base/frames.ts';
 import { decodeUtf8 } from '#base/utf8.ts';
 
-export const writeKinds = { change: 0, createEphemeral: 1, delete: 2 } as const;
+export const writeKinds = { setData: 0, createEphemeral: 1, delete: 2, create: 3, setAcl: 4 } as const;
+
+/** A record has at most this much of a value. */
+export const valueBytesMax = 256;
 
 const idBytes = 8;
 const kindOffset = 2 * idBytes;
 const pathOffset = kindOffset + 1 + 4;
 const initialBytes = 4_096;
+/** A loop copies a short field faster than a view and a native call. */
+const loopBytesMax = 48;
 
 /** A position in a packet. */
 export interface Field {
@@ -19,15 +25,23 @@ export interface Field {
   readonly at: number;
 }
 
+interface WriteFields extends Readonly<Record<'zxid' | 'session' | 'path', Field>> {
+  readonly value?: Field | undefined;
+}
+
+const keptBytesOf = (valueBytes: number): number => Math.max(0, Math.min(valueBytes, valueBytesMax));
+const noValue: Field = { bytes: new Uint8Array(4).fill(0xff), at: 0 };
+
 export class WriteRecorder {
   #bytes = new Uint8Array(initialBytes);
   #length = 0;
 
   /** Copies the fields as the protocol encodes them, because decoding each write would reduce the throughput. */
-  add(kind: number, { zxid, session, path }: Readonly<Record<'zxid' | 'session' | 'path', Field>>): void {
+  add(kind: number, { zxid, session, path, value = noValue }: WriteFields): void {
     const pathBytes = int32At(path.bytes, path.at);
     if (pathBytes < 0 || pathBytes > path.bytes.length) return;
-    const needed = this.#length + pathOffset + pathBytes;
+    const valueBytes = 4 + keptBytesOf(int32At(value.bytes, value.at));
+    const needed = this.#length + pathOffset + pathBytes + valueBytes;
     if (needed > this.#bytes.length) {
       const grown = new Uint8Array(2 * needed);
       grown.set(this.#bytes);
@@ -38,6 +52,7 @@ export class WriteRecorder {
     this.#bytes[this.#length] = kind;
     this.#length += 1;
     this.#copy(path, 4 + pathBytes);
+    this.#copy(value, valueBytes);
   }
 
   take(): Uint8Array {
@@ -49,7 +64,8 @@ export class WriteRecorder {
   #copy({ bytes, at }: Field, count: number): void {
     const target = this.#bytes;
     const start = this.#length;
-    for (let i = 0; i < count; i += 1) target[start + i] = bytes[at + i] ?? 0;
+    if (count > loopBytesMax) target.set(bytes.subarray(at, at + count), start);
+    else for (let i = 0; i < count; i += 1) target[start + i] = bytes[at + i] ?? 0;
     this.#length += count;
   }
 }
@@ -59,6 +75,7 @@ export class WriteCursor {
   readonly #bytes: Uint8Array;
   readonly #view: DataView;
   #at = 0;
+  #valueAt = 0;
   #end = 0;
 
   constructor(bytes: Uint8Array) {
@@ -70,7 +87,8 @@ export class WriteCursor {
   next(): boolean {
     if (this.#end >= this.#bytes.length) return false;
     this.#at = this.#end;
-    this.#end += pathOffset + this.#view.getUint32(this.#at + kindOffset + 1);
+    this.#valueAt = this.#at + pathOffset + this.#view.getUint32(this.#at + kindOffset + 1);
+    this.#end = this.#valueAt + 4 + keptBytesOf(this.valueBytes);
     return true;
   }
 
@@ -87,6 +105,16 @@ export class WriteCursor {
   }
 
   get path(): string {
-    return decodeUtf8(this.#bytes.subarray(this.#at + pathOffset, this.#end));
+    return decodeUtf8(this.#bytes.subarray(this.#at + pathOffset, this.#valueAt));
+  }
+
+  /** The length of the whole value, or -1 if the write has none. */
+  get valueBytes(): number {
+    return this.#view.getInt32(this.#valueAt);
+  }
+
+  /** The recorded beginning of the value. */
+  get value(): Uint8Array {
+    return this.#bytes.subarray(this.#valueAt + 4, this.#end);
   }
 }

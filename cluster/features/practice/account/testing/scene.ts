@@ -213,7 +213,7 @@ export class Scene {
     { term = 2, member = 1 } = {},
   ): this {
     const recorder = new WriteRecorder();
-    for (const { session, counter, path, kind = 'change' } of writes) {
+    for (const { session, counter, path, kind = 'create' } of writes) {
       if (kind === 'delete') this.znodes.delete(path);
       else this.znodes.set(path, kind === 'createEphemeral' ? session : 0);
       const bytes = encodePacket((writer) => {
