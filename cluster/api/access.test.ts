@@ -17,14 +17,14 @@ it('allows a read-only client only these commands', () => {
     connection.try connection.tryHosts copies.close copies.save copies.select
     drill.campaigns drill.check drill.document drill.files drill.history drill.list drill.read
     drill.report drill.show drill.source ensemble.read
-    account.check account.list account.read account.show
+    account.check account.list account.lostWrites account.read account.show
     fault.list fault.plan faultSchedule.read
     identity.add identity.forget identity.read incident.answerRehearsal incident.checkKey incident.collect
     incident.compare incident.decide incident.diagnosis incident.endRehearsal incident.fill incident.list
     incident.measure incident.pause incident.read incident.readRestart incident.rehearse incident.restart
     incident.sample incident.tick
     instance.list jars.read lanes.read log.acknowledgement log.find log.read log.search
-    moment.get moment.list processLog.read recording.read recording.show recovery.compare recovery.next recovery.plan
+    moment.get moment.list processLog.read recording.read recording.show recovery.choices recovery.compare recovery.next recovery.plan
     recovery.planRebuild recovery.planServers recovery.read recovery.inspect rehearsal.check rehearsal.login
     rehearsal.read remote.dismissLoss remote.read remoteBackup.cancel remoteBackup.list remoteBackup.take
     serverFile.list serverFile.read serverFile.shell session.byMember session.ended session.list session.show

@@ -25,6 +25,7 @@ import { rehearsalCommands } from './outage/rehearsal.ts';
 import { defaultTimeoutMs } from './protocol.ts';
 import { archiveCommands } from './recovery/archive.ts';
 import { backupCommands } from './recovery/backup-commands.ts';
+import { lostWritesCommands } from './recovery/lost-writes.ts';
 import { nextStepCommands } from './recovery/next-step.ts';
 import { recoveryCommands } from './recovery/recovery-commands.ts';
 import { connectionCommands } from './remote/connections.ts';
@@ -71,6 +72,7 @@ export const commands = {
   ...clientTestCommands,
   ...recoveryCommands,
   ...nextStepCommands,
+  ...lostWritesCommands,
   ...workloadCommands,
   ...backupCommands,
   ...treeBrowsingCommands,

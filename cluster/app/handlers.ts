@@ -73,11 +73,13 @@ export function createHandlers(
     },
     'tree.applications': ({ path }) => applications.find(path),
     'recovery.next': async () => {
-      const step = supervisor.nextStep.next();
+      const step = supervisor.diskExperiment.step ?? supervisor.nextStep.next();
       return ok(
         step && (supervisor.lockExperiment.postpone(step) ?? supervisor.autopilot.withIntention(step)),
       );
     },
+    'recovery.choices': () => supervisor.nextStep.decision(),
+    'experiment.loseDisks': () => supervisor.diskExperiment.start(),
     'experiment.cutLockHolder': () => supervisor.lockExperiment.start(),
     'clientTest.start': ({ target }) => supervisor.clientTest.start(target),
     'clientTest.read': async () => ok(supervisor.clientTest.view),

@@ -34,6 +34,7 @@ import type { AccountSource } from '#features/practice/account/account-source.ts
 import { ClientTestService } from '#features/practice/application-test/client-test-service.ts';
 import { Autopilot } from '#features/practice/autopilot/autopilot.ts';
 import { BackupService, type BackupServiceOptions } from '#features/practice/backups/backup-service.ts';
+import { DiskExperiment } from '#features/practice/experiments/disk-experiment.ts';
 import { LockExperiment } from '#features/practice/experiments/lock-experiment.ts';
 import { FaultService } from '#features/practice/faults/fault-service.ts';
 import { CheckScheduler } from '#features/practice/health/check-scheduler.ts';
@@ -117,6 +118,7 @@ export class Supervisor {
   readonly nextStep: NextStepService;
   readonly accounts: AccountService;
   readonly lockExperiment: LockExperiment = new LockExperiment(this);
+  readonly diskExperiment: DiskExperiment = new DiskExperiment(this);
   readonly clientTest: ClientTestService = new ClientTestService(this);
   readonly drill: DrillOptions | null;
   readonly #lock: FolderLock;
@@ -180,7 +182,7 @@ export class Supervisor {
     this.inspection = new InspectionService(this.#context);
     this.accounts = new AccountService(this.#accountSource());
     this.serverFiles = new ServerFileService(ensembleStore.path, this.#memberProcesses);
-    const context = { ...this.#context, ...notifications };
+    const context = { ...this.#context, ...notifications, losses: this.accounts.lossRecord };
     const workers = { spawn, memberModule, dataFolder: ensembleStore.path };
     const offline = new JobRunner(workers);
     this.jobs = offline;
@@ -425,7 +427,12 @@ export class Supervisor {
     const [store, processes] = [this.#ensembleStore, this.#memberProcesses];
     await this.clientTest.stop();
     this.#isDiscarding = true;
-    await Promise.all([this.workload.discard(), this.lockExperiment.close(), this.changes.idle()]);
+    await Promise.all([
+      this.workload.discard(),
+      this.lockExperiment.close(),
+      this.diskExperiment.close(),
+      this.changes.idle(),
+    ]);
     await Promise.all(processes.members.map((member) => member.stop()));
     await Promise.all([this.faults.discard(), this.releaseMemberFolders()]);
     // A recovery or a restore that is writing files cannot be interrupted.
@@ -469,7 +476,12 @@ export class Supervisor {
     this.autopilot.close();
     await Promise.all([this.#resetting, this.clientTest.stop()]);
     // Stop the clients first, while the members can still delete their data.
-    await Promise.all([this.faults.stopLoads(), this.lockExperiment.close(), this.workload.close()]);
+    await Promise.all([
+      this.faults.stopLoads(),
+      this.lockExperiment.close(),
+      this.diskExperiment.close(),
+      this.workload.close(),
+    ]);
     const services = [this.changes, this.tree, this.backups, this.jobs, this.#memberProcesses];
     await Promise.all(services.map((service) => service.close()));
     await this.faults.close();

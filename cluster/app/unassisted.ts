@@ -53,6 +53,7 @@ export function unassistedHandlers(handlers: AllHandlers): AllHandlers {
     'drill.assist': (input) => (input.incident === undefined ? handlers['drill.assist'](input) : refuse()),
     'drill.source': refuse,
     'recovery.next': async () => ok(null),
+    'recovery.choices': async () => ok(null),
     'drill.show': (input) =>
       input.spoilers ? refuse() : handlers['drill.show']({ ...input, unassisted: true }),
     'recovery.inspect': async (input) => {

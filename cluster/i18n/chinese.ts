@@ -27,6 +27,7 @@ import { dataRepair } from './messages/data-repair.zh.ts';
 import { desktop } from './messages/desktop.zh.ts';
 import { diagnosis, diagnosisRisk, diagnosisStep, diagnosisTitle } from './messages/diagnosis.zh.ts';
 import { diagnosisReport } from './messages/diagnosis-report.zh.ts';
+import { diskExperiment } from './messages/disk-experiment.zh.ts';
 import { drill } from './messages/drill.zh.ts';
 import { drills } from './messages/drills.zh.ts';
 import { endState } from './messages/end-state.zh.ts';
@@ -43,6 +44,7 @@ import { java } from './messages/java.zh.ts';
 import { jobs } from './messages/jobs.zh.ts';
 import { kerberos } from './messages/kerberos.zh.ts';
 import { logNote } from './messages/log-note.zh.ts';
+import { lostWrites } from './messages/lost-writes.zh.ts';
 import { member } from './messages/member.zh.ts';
 import { membership } from './messages/membership.zh.ts';
 import { membershipPlan } from './messages/membership-plan.zh.ts';
@@ -115,6 +117,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   diagnosisStep,
   diagnosisTitle,
   diagnosisReport,
+  diskExperiment,
   drill,
   drills,
   account,
@@ -128,6 +131,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   start,
   inspect,
   java,
+  lostWrites,
   jobs,
   timeline,
   opening,

@@ -231,6 +231,14 @@ export const accountCommands = {
     input: z.object({}),
     output: z.null(),
   },
+  'experiment.loseDisks': {
+    description: 'Takes a backup, lets a minority fall behind, and deletes the data of the majority.',
+    access: 'write',
+    isScored: false,
+    timeoutMinutes: 15,
+    input: z.object({}),
+    output: z.null(),
+  },
   'account.dismiss': {
     description: 'Dismisses the losses of a failure.',
     access: 'write',

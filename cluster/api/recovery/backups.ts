@@ -10,6 +10,7 @@ import { treeWarnings } from '../tree/tree-warnings.ts';
 import { undoId, undoOption, writeImpact } from '../tree/write-impact.ts';
 import { znodePath } from '../tree/znode.ts';
 import { withMessage } from '../validation.ts';
+import { lostWrites } from './lost-writes.ts';
 
 /** A backup's file name, without a folder. */
 export const backupName = z.string().regex(/^[\w][\w.-]{0,199}$/, withMessage(apiMessages.invalidBackupName));
@@ -194,6 +195,8 @@ export const restorePlan = z.object({
   placement: z.object({ root: z.string(), from: z.string(), to: z.string() }).optional(),
   /** Absent for a comparison and for a restore of the whole tree. */
   impact: writeImpact.optional(),
+  /** Only for a restore of the local ensemble that overwrites or deletes data. */
+  lostWrites: lostWrites.optional(),
 });
 export type RestorePlan = z.infer<typeof restorePlan>;
 

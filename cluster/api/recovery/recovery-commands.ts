@@ -1,4 +1,5 @@
 /** API commands for manual recovery. */
+
 import { z } from 'zod';
 import { displayText } from '../display-text.ts';
 import { directoryAction } from '../faults/faults.ts';
@@ -9,6 +10,7 @@ import {
   exportedHistory,
   recoveredDirectory,
 } from '../outage/data-copies.ts';
+import { lostWrites } from './lost-writes.ts';
 import {
   manualConfirmation,
   rebuildRequest,
@@ -23,6 +25,7 @@ import {
 const serverRecovery = copiesComparison.extend({
   archived: z.array(z.string()),
   unavailable: z.array(member),
+  lostWrites: lostWrites.optional(),
 });
 
 export const recoveryCommands = {

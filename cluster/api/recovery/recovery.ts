@@ -1,4 +1,5 @@
 /** Schemas for recovering from permanent quorum loss: scans, plans and results. */
+
 import { z } from 'zod';
 import { decimalId } from '../bytes.ts';
 import { displayText } from '../display-text.ts';
@@ -7,6 +8,7 @@ import { membershipStatus, membershipView } from '../ensemble/membership.ts';
 import { logEntryView } from '../history/log.ts';
 import { member } from '../member-id.ts';
 import { backupLocation } from './backups.ts';
+import { lostWrites } from './lost-writes.ts';
 
 const logPoint = z.object({ index: z.number(), term: z.number() });
 
@@ -201,6 +203,8 @@ export const recoveryPlan = z.object({
   committed: entryRange.nullable(),
   /** Committed entries that the survivor lacks, by the members' last reports. */
   lostAtLeast: z.number().default(0),
+  /** Absent while Muster is not running, because the record of the writes is in its memory. */
+  lostWrites: lostWrites.optional(),
   /** Entries that only other members hold. */
   lost: z.array(entryRange.extend({ holder: z.string() })),
   /** Members with unreadable directories. Entries that only they held are lost. */
@@ -256,10 +260,11 @@ export const recoveryOutcome = z.object({
   lost: z.array(member),
   /** New zxids use a later term. */
   term: z.number(),
+  lostWrites: lostWrites.optional(),
 });
 export type RecoveryOutcome = z.infer<typeof recoveryOutcome>;
 
-/** The input for planning a rebuild from a backup after all data directories are lost. */
+/** The input for planning a rebuild from a backup after the quorum is lost for good. */
 export const rebuildSource = z.object({
   backup: backupLocation,
   /**
@@ -267,6 +272,8 @@ export const rebuildSource = z.object({
    * that saw later zxids are rejected; it requires a drill that disables `epochBump`.
    */
   epoch: z.enum(['new', 'kept']).default('new'),
+  /** Rebuilds although a data directory is readable. It is refused in any case while a quorum can start. */
+  discardSurvivor: z.boolean().optional(),
 });
 export type RebuildSource = z.infer<typeof rebuildSource>;
 
@@ -289,5 +296,6 @@ export const rebuildSummary = z.object({
   archived: z.array(member),
   /** Members that exited after the rebuild or did not join the new leader. Absent in a plan. */
   unavailable: z.array(member).optional(),
+  lostWrites: lostWrites.optional(),
 });
 export type RebuildSummary = z.infer<typeof rebuildSummary>;

@@ -6,6 +6,7 @@ import { durationText } from '#base/duration-text.ts';
 import { ok, type Result } from '#base/result.ts';
 import { quoteArgument } from '#control/console-server/invocation.ts';
 import type { DisplayText } from '#i18n/message.ts';
+import { wouldLoseLines } from '../recovery/lost-writes-text.ts';
 import type { InstanceClient, InstanceOptions } from '../shared/instance-client.ts';
 import type { CliFailure } from '../shared/outcome.ts';
 import { cliMessage, shown } from '../shared/wording.ts';
@@ -47,8 +48,13 @@ export function nextStepLines(step: NextStep): readonly string[] {
   return [
     `Next step: ${shown(title)}`,
     ...labelled('why', [why]),
+    ...labelled('loses', wouldLoseLines(step.lostWrites)),
     ...labelled('preview', preview),
     ...labelled('run', commands),
+    ...labelled(
+      'compare',
+      step.lostWrites === undefined ? [] : [cliMessage`\`muster recover\` shows every choice.`],
+    ),
     ...labelled('due', dueAtMs === undefined ? [] : [timeLeft(dueAtMs)]),
     ...labelled('note', autopilot === undefined ? [] : [autopilotLine(autopilot)]),
   ];

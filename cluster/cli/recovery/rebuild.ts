@@ -1,4 +1,5 @@
-/** `rebuild`: bootstraps the ensemble from a backup after all data directories are lost. */
+/** `rebuild`: bootstraps the ensemble from a backup after its quorum is lost for good. */
+
 import type { Command } from 'commander';
 import type { RebuildSource, RebuildSummary } from '#api/recovery/recovery.ts';
 import { hex } from '#base/ids.ts';
@@ -7,20 +8,22 @@ import { type InstanceOptions, withInstance, withInstanceOptions } from '../shar
 import { exitCodes, formatOf, printResult } from '../shared/outcome.ts';
 import { muster, shown } from '../shared/wording.ts';
 import { resolveBackup } from './check-backups.ts';
+import { hasLostLines, wouldLoseLines } from './lost-writes-text.ts';
 
 interface RebuildOptions extends InstanceOptions {
   readonly confirm?: string;
   readonly dryRun?: true;
   readonly keepEpoch?: true;
+  readonly discardSurvivor?: true;
 }
 
 const help = () => `
 Without --confirm, only shows the plan. The plan id becomes invalid if the state changes.
 
-Rejected while any data directory is readable, because it has newer data than a backup. Members start
-from the backup in new data directories, and the old ones are archived. Zxids continue above any
-that clients have seen, so clients can reconnect without a restart. The exit code is 1 if a member
-does not join the rebuilt ensemble.
+Rejected while a quorum can start. Without --discard-survivor, also rejected while any data directory
+is readable, because it may have newer data than the backup. Members start from the backup in new
+data directories, and the old ones are archived. Zxids continue above any that clients have seen, so
+clients can reconnect without a restart. The exit code is 1 if a member does not join.
 
 Example:
   $ ${muster()} backup list
@@ -29,16 +32,18 @@ Example:
 
 export function addRebuildCommand(program: Command): void {
   withInstanceOptions(program.command('rebuild'))
-    .description('rebuild the ensemble from a backup when all data directories are lost')
+    .description('rebuild the ensemble from a backup when its quorum is lost for good')
     .argument('<backup>', 'backup name or file')
     .option('--confirm <plan>', 'apply the plan with this id')
     .option('--dry-run', 'only preview, even with --confirm')
+    .option('--discard-survivor', 'rebuild although a data directory is readable')
     .option('--keep-epoch', "drills only: reuse the backup's epoch to see how clients react")
     .addHelpText('after', help())
     .action((backup: string, options: RebuildOptions) => {
       const source: RebuildSource = {
         backup: resolveBackup(backup),
         epoch: options.keepEpoch ? 'kept' : 'new',
+        discardSurvivor: options.discardSurvivor,
       };
       const plan = options.dryRun === true ? undefined : options.confirm;
       return withInstance(options, async ({ send }) => {
@@ -67,6 +72,8 @@ function planLines({ plan, preconditions, ...outcome }: RebuildSummary): readonl
     ...(preconditions.length === 0 ? [] : ['Preconditions:']),
     ...preconditions.map(({ kind, what }) => `  ${kind.padEnd(12)}${shown(what)}`),
     '',
+    ...wouldLoseLines(outcome.lostWrites),
+    '',
     `Nothing was changed. To apply the plan, repeat with --confirm ${plan}`,
   ];
 }
@@ -78,6 +85,7 @@ function doneLines(outcome: RebuildSummary): readonly string[] {
     ...(archived.length === 0
       ? []
       : [`Archived the old data directories of members ${archived.join(', ')}.`]),
+    ...hasLostLines(outcome.lostWrites),
     'Clients reconnect with new sessions and must recreate their ephemeral znodes.',
     ...unavailable.map(
       (id) =>
@@ -87,7 +95,7 @@ function doneLines(outcome: RebuildSummary): readonly string[] {
 }
 
 function treeText({ znodes, zxid }: Pick<RebuildSummary, 'znodes' | 'zxid'>): string {
-  return `${znodes} znodes as of zxid ${hex(Number(zxid))}; later writes are lost.`;
+  return `${znodes} znodes as of zxid ${hex(Number(zxid))}.`;
 }
 
 function epochText({ term }: Pick<RebuildSummary, 'term'>): string {

@@ -1,4 +1,5 @@
 /** `recover --survivor` on the ZooKeeper engine. */
+
 import type { CommandOutput } from '#api/commands.ts';
 import { lastTransaction } from '#api/history/log-ranges.ts';
 import { fail, ok, type Result } from '#base/result.ts';
@@ -20,6 +21,7 @@ import {
 } from '../shared/outcome.ts';
 import { muster } from '../shared/wording.ts';
 import { comparisonText } from './copies-text.ts';
+import { hasLostLines, noRecordLine, wouldLoseLines } from './lost-writes-text.ts';
 
 export type ServerOutcome = CommandOutput<'recovery.runServers'>;
 
@@ -52,15 +54,18 @@ export function printServerRecovery(
     readonly dataOption: string;
   },
 ): void {
-  const { plan, archived, unavailable } = outcome;
+  const { plan, archived, unavailable, lostWrites } = outcome;
   const { survivor, dryRun, isUp, dataOption } = options;
   const lines = dryRun
     ? [
+        ...(isUp ? wouldLoseLines(lostWrites) : [noRecordLine]),
+        '',
         'Nothing was changed. To install this result on every server:',
         `  ${muster()} recover${dataOption} --survivor ${survivor} --confirm ${plan?.id}`,
       ]
     : [
         'Installed the result on every server.',
+        ...hasLostLines(lostWrites),
         ...archived.map((folder) => `Old data files: ${folder}`),
         ...unavailable.map(
           (id) =>

@@ -1,6 +1,7 @@
 /** Formats the directory scan, plan and result of a forced quorum recovery. */
 
 import type { EngineTerms } from '#api/engine/engine-terms.ts';
+import type { Decision } from '#api/recovery/next-step.ts';
 import type {
   RecoveryOutcome,
   RecoveryPlan,
@@ -15,6 +16,7 @@ import { countText } from '../shared/count-text.ts';
 import { failureLines } from '../shared/outcome.ts';
 import { fitTable } from '../shared/table.ts';
 import { muster, shown } from '../shared/wording.ts';
+import { hasLostLines, noRecordLine, wouldLoseLines } from './lost-writes-text.ts';
 
 export function scanText(
   { members, recommended, unassisted }: RecoveryScan,
@@ -108,6 +110,8 @@ export function planText(
     return [
       ...planLines(plan, terms),
       '',
+      ...(plan.lostWrites === undefined ? [noRecordLine] : wouldLoseLines(plan.lostWrites)),
+      '',
       'Nothing was changed. To apply the plan:',
       `  ${command(`--survivor ${plan.survivor} --confirm ${plan.id}`)}`,
     ];
@@ -129,6 +133,21 @@ export function planText(
         'Nothing was changed. To preview a recovery from this member:',
         `  ${command(`--survivor ${recommended}`)}`,
       ];
+}
+
+/** The ways to continue, the one that keeps the most first. */
+export function choiceLines(choices: Decision['choices'], dataOption: string): readonly string[] {
+  return choices.flatMap(({ title, why, preview, lostWrites, calls }, index) => [
+    `Choice ${index + 1}${index === 0 ? ' (recommended)' : ''}: ${shown(title)}`,
+    ...[
+      ...[why, ...preview].map(shown),
+      ...wouldLoseLines(lostWrites),
+      ...calls.map(
+        ({ command }) => `${muster()} ${command.replace(' --confirm', () => `${dataOption} --confirm`)}`,
+      ),
+    ].map((line) => `  ${line}`),
+    '',
+  ]);
 }
 
 function planLines(plan: RecoveryPlan, terms: EngineTerms): readonly string[] {
@@ -202,7 +221,7 @@ export function nextCommands(
 }
 
 export function recoveredText(
-  { survivor, lost, archive }: RecoveryOutcome,
+  { survivor, lost, archive, lostWrites }: RecoveryOutcome,
   { next, isUp }: { readonly next: readonly string[]; readonly isUp: boolean },
 ): string {
   const others = lost.length === 0 ? '.' : ' one at a time.';
@@ -211,6 +230,7 @@ export function recoveredText(
     : `Next: start the ensemble${lost.length === 0 ? '.' : `; then, in another terminal, replace the lost members${others}`}`;
   return [
     `Recovered from member ${survivor}. Its original data directory was copied to ${archive} in the data folder.`,
+    ...hasLostLines(lostWrites),
     ...(next.length === 0 ? [] : ['', todo, ...next.map((command) => `  ${command}`)]),
   ].join('\n');
 }

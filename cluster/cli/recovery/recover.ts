@@ -3,6 +3,7 @@
 import { type Command, Option } from 'commander';
 import { type EngineTerms, engineTerms } from '#api/engine/engine-terms.ts';
 import { defaultEngine, type EngineName } from '#api/engine/engines.ts';
+import type { Decision } from '#api/recovery/next-step.ts';
 import type {
   RecoveryOutcome,
   RecoveryPreview,
@@ -20,6 +21,7 @@ import { recoverFolder } from '#features/practice/recovery/worker/force.ts';
 import { previewRecovery } from '#features/practice/recovery/worker/preview.ts';
 import { scanServers } from '#features/practice/recovery/worker/scan-servers.ts';
 import { recoveryErrors } from '#i18n/messages/recovery.en.ts';
+import { stepJson } from '../ensemble/next-step.ts';
 import { parseMember } from '../member/members.ts';
 import { reportAssistance } from '../shared/drill-assistance.ts';
 import { requireOption, withPointInTimeOptions } from '../shared/file-options.ts';
@@ -45,7 +47,7 @@ import { cliMessage, muster, shown } from '../shared/wording.ts';
 import { type CopiesOptions, recoverCopies } from './recover-copies.ts';
 import type { HostsOptions } from './recover-hosts.ts';
 import { printServerRecovery, recoverStoppedServers, type ServerOutcome } from './recover-servers.ts';
-import { nextCommands, planText, recoveredText, scanText } from './recover-text.ts';
+import { choiceLines, nextCommands, planText, recoveredText, scanText } from './recover-text.ts';
 import { parseServerList } from './server-list-option.ts';
 
 interface RecoverOptions extends FolderOptions {
@@ -162,6 +164,8 @@ interface RecoveryBackend {
   engine(): Promise<Result<EngineName, CliFailure>>;
   /** These two are for the ZooKeeper engine. A null `plan` only previews. */
   recoverServers(survivor: number, plan: string | null): Promise<Result<ServerOutcome, CliFailure>>;
+  /** Null if none is needed, or Muster is not running. */
+  decision(): Promise<Result<Decision | null, CliFailure>>;
   scan(): Promise<Result<RecoveryScan, CliFailure>>;
   preview(survivor: number | null): Promise<Result<RecoveryPreview, CliFailure>>;
   run(plan: string): Promise<Result<RecoveryOutcome, CliFailure>>;
@@ -205,6 +209,7 @@ function onlineBackend({ send }: InstanceClient): RecoveryBackend {
       plan === null
         ? send('recovery.planServers', { survivor })
         : send('recovery.runServers', { survivor, plan }),
+    decision: () => send('recovery.choices', {}),
     scan: () => send('recovery.inspect', {}),
     preview: (survivor) => send('recovery.plan', { survivor }),
     run: (plan) => send('recovery.run', { plan }),
@@ -221,6 +226,7 @@ function offlineBackend(folder: OfflineFolder): RecoveryBackend {
     isUp: false,
     engine: async () => ok(record.engine),
     recoverServers: (survivor, plan) => recoverStoppedServers(folder, { survivor, plan }),
+    decision: async () => ok(null),
     scan: async () => ok(await scanServers(path, record)),
     preview: async (survivor) =>
       ok(previewRecovery(survivor, scanFolder(path, { record, isSupervised: false }))),
@@ -262,17 +268,19 @@ async function recoverWith(
   if (unavailable !== null) {
     const scan = await backend.scan();
     if (!scan.ok) return scan;
-    const human = serverScanText(scan.value, scan.value.majority === null ? shown(unavailable.todo) : null);
+    const { lines, json } = await readChoices(backend, options);
+    const todo = scan.value.majority === null && json.choices.length === 0 ? shown(unavailable.todo) : null;
     printResult(formatOf(options), {
-      human,
-      json: { dryRun: true, ...scan.value, plan: null, refusals: [] },
+      human: [serverScanText(scan.value, todo), ...(lines.length === 0 ? [] : ['', ...lines])].join('\n'),
+      json: { dryRun: true, ...scan.value, plan: null, refusals: [], ...json },
     });
     return ok(null);
   }
   const previewed = await backend.preview(options.survivor ?? null);
   if (!previewed.ok) return previewed;
   if (options.confirm === undefined || options.dryRun === true) {
-    printPreview(previewed.value, options, engineTerms[engine.value]);
+    const choices = survivor === undefined ? await readChoices(backend, options) : null;
+    printPreview(previewed.value, options, { terms: engineTerms[engine.value], choices });
     return ok(null);
   }
   const { plan, refusals } = previewed.value;
@@ -289,12 +297,34 @@ async function recoverWith(
   return ok(null);
 }
 
-function printPreview(preview: RecoveryPreview, options: RecoverOptions, terms: EngineTerms): void {
+/** The directories are listed even if the choices cannot be compared, so a failure becomes a line of the text. */
+async function readChoices(backend: RecoveryBackend, options: RecoverOptions) {
+  const read = await backend.decision();
+  if (!read.ok)
+    return {
+      lines: [`Warning: ${shown(read.error.what)}`],
+      json: { choices: [], choicesError: read.error.what },
+    };
+  const choices = read.value?.choices ?? [];
+  const lines =
+    choices.length === 0 ? [] : [...choiceLines(choices, dataOption(options)), 'Nothing was changed.'];
+  return { lines, json: { choices: choices.map(stepJson) } };
+}
+
+function printPreview(
+  preview: RecoveryPreview,
+  options: RecoverOptions,
+  {
+    terms,
+    choices,
+  }: { readonly terms: EngineTerms; readonly choices: Awaited<ReturnType<typeof readChoices>> | null },
+): void {
   const { scan, plan, refusals } = preview;
   const textOptions = { survivor: options.survivor ?? null, dataOption: dataOption(options), terms };
+  const next = choices?.json.choices.length ? [] : planText(preview, textOptions);
   printResult(formatOf(options), {
-    human: [...scanText(scan, terms), ...planText(preview, textOptions)].join('\n'),
-    json: { dryRun: true, ...scan, plan, refusals },
+    human: [...scanText(scan, terms), ...(choices?.lines ?? []), ...next].join('\n'),
+    json: { dryRun: true, ...scan, plan, refusals, ...choices?.json },
   });
   if (refusals.length > 0) process.exitCode = exitCodes.refused;
 }

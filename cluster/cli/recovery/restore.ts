@@ -61,6 +61,7 @@ import { cliMessage, muster, shown } from '../shared/wording.ts';
 import { differenceText, incompleteLines } from './backup-text.ts';
 import { addBackupCommands } from './backups.ts';
 import { resolveBackup } from './check-backups.ts';
+import { hasLostLines, wouldLoseLines } from './lost-writes-text.ts';
 
 export interface MergeOptions<Rule = ExistingRule> extends TreeOptions, UndoOptions {
   readonly existing: Rule;
@@ -433,7 +434,10 @@ export function printRestore(
         : 'Nothing was changed. No existing data would be lost. Repeat without --dry-run to apply.';
     const { added, changed, removed } = difference;
     const undo = added + changed + removed + notes.length > 0 ? undoPreviewLines(result.impact, options) : [];
-    printResult(formatOf(options), { human: [differences, ...notes, ...undo, next].join('\n'), json });
+    printResult(formatOf(options), {
+      human: [differences, ...wouldLoseLines(result.lostWrites), ...notes, ...undo, next].join('\n'),
+      json,
+    });
     return;
   }
   failIfIncomplete(difference);
@@ -441,7 +445,9 @@ export function printRestore(
   const restoredLines =
     result.zxid === null ? [] : [`Restored the tree at zxid ${hexId(result.zxid)}; all sessions expired.`];
   printResult(formatOf(options), {
-    human: [differences, ...restoredLines, ...undoLines(result)].join('\n'),
+    human: [differences, ...restoredLines, ...hasLostLines(result.lostWrites), ...undoLines(result)].join(
+      '\n',
+    ),
     json,
   });
 }

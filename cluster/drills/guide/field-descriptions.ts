@@ -96,6 +96,7 @@ const commands = {
   to: 'The new leader; null: the most up-to-date member.',
   survivor: 'The member whose log is retained; null: not selected yet.',
   epoch: '`new`: zxids continue above any that clients have seen; `kept`: zxids move backwards.',
+  discardSurvivor: 'Rebuilds although a data directory is readable.',
   plan: 'The id of the reviewed plan: `$plan.plan.id` after `recovery.plan` with `as: plan`.',
   'recovery.rebuild.plan':
     'The id of the reviewed plan: `$plan.plan` after `recovery.planRebuild` with `as: plan`.',

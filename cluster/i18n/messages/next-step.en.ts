@@ -70,32 +70,51 @@ export const nextStepMessages = defineMessages('nextStep', {
 
   recover: 'Force a recovery from member {member}',
   recoverWhy:
-    'The remaining data directories cannot elect a leader, and member {member} has the most recent log.',
+    'Too few members still have their data to form a quorum. Of those, member {member} has the most recent writes.',
   recoverServersWhy:
-    'Too few servers have all their data for a safe election, and member {member} has the most recent transaction.',
-  recoverKeeps: 'The log of member {member} is kept up to entry {index}.',
+    'Too few servers have all their data for a safe election. Of those, member {member} has the most recent writes.',
+  recoverKeeps:
+    'Member {member} continues alone with its data, and all sessions expire. The other members ({members}) must then be replaced.',
+  recoverServersKeeps:
+    'Every member gets the {znodes} znodes of member {member}, and the old files are archived.',
   recoverLoses: {
-    one: 'At least 1 later entry is lost, and it may have been acknowledged.',
-    other: 'At least {count} later entries are lost, and they may have been acknowledged.',
+    one: 'At least 1 later entry of the log is lost, and it may have been acknowledged.',
+    other: 'At least {count} later entries of the log are lost, and they may have been acknowledged.',
   },
-  recoverLosesUnknown: 'No later entry is known, but one that only the lost data held would be lost.',
-  recoverRemoves: 'The other members ({members}) are removed, and must then be replaced.',
-  installs: 'Every member gets {znodes} znodes as of zxid {zxid}, and the old files are archived.',
-  nothingMissing: 'No transaction is known to be missing.',
   rebuild: 'Rebuild from the latest backup',
   rebuildWhy: 'No data directory is readable, so the backup is the only copy of the data.',
-  rebuildLoses: 'All writes after the backup {backup} are lost.',
+  rebuildNewerWhy:
+    'Too few members still have their data to form a quorum, and the backup is newer than what they have.',
+  rebuildOlderWhy:
+    'The backup has no write that the remaining data lacks. Choose it only if you do not trust that data.',
+  rebuildKeeps:
+    'Every member gets the {znodes} znodes of the backup, and all sessions expire. The old files are archived.',
+
+  freeSpace: 'Free space on the disk',
+  freeSpaceWhy:
+    'The volume of {folder} is full, so the members cannot store writes. Delete other files on it, or run `muster archive prune`.',
+  inspectionFailed: 'Make the data directories readable',
+  inspectionFailedWhy: 'Muster cannot tell which step is safe, and keeps trying. {problem} {todo}',
+  examineCopies: 'Examine the remaining data',
+  examineCopiesWhy:
+    'A copy of the data remains, but Muster cannot use it. {problem} If it cannot be repaired, give it up with `muster reset`.',
+  backupUnreadable: 'The backup {name} cannot be read: {problem}.',
+  readLogs: 'Read the logs of the members',
+  readLogsWhy:
+    'The members have not recovered after restarts, and Muster does not know why. `muster logs` shows what they report.',
 
   reset: 'Start again',
   resetWithoutData: 'No data directory is readable and there is no backup, so the data cannot be recovered.',
-  resetUnrecoverable: 'The data cannot be recovered. {problem}',
-  inspectionFailed: 'The data directories could not be inspected, and Muster will try again. {problem}',
-  resetStuck: 'The members have not recovered after restarts, and Muster knows no other repair.',
   resetPreview:
     'The new ensemble has no znodes. The old data is moved to the archive, the traffic and all faults end, and your own clients must be restarted. Settings and backups are kept.',
 });
 
 export const nextStepErrors = defineErrors('nextStep', {
+  directoryUnknown: {
+    code: 'operationFailed',
+    what: 'The data directory of member {member} could not be read, so it may still have its data: {problem}.',
+    todo: 'Correct that. If the data is lost for good, continue on the Recovery screen or with `muster recover`.',
+  },
   notPractice: {
     code: 'refused',
     what: 'Only the local ensemble can be replaced with a new one.',

@@ -66,26 +66,39 @@ export const nextStep: Translation<typeof nextStepMessages> & ErrorTranslation<t
   finishChangeWhy: '此变更完成之前，无法开始其他成员变更。',
 
   recover: '从成员 {member} 强制恢复',
-  recoverWhy: '剩余的数据目录无法选出领导者，而成员 {member} 的日志最新。',
-  recoverServersWhy: '数据完整的服务器太少，无法安全地选举，而成员 {member} 拥有最新的事务。',
-  recoverKeeps: '保留成员 {member} 的日志，直到条目 {index}。',
-  recoverLoses: '至少丢失 {count} 个之后的条目，它们可能已被确认。',
-  recoverLosesUnknown: '没有已知的更晚条目，但只存在于已丢失数据中的条目将会丢失。',
-  recoverRemoves: '其他成员（{members}）将被移除，之后必须替换。',
-  installs: '每个成员都将得到截至 zxid {zxid} 的 {znodes} 个 znode，旧文件将被归档。',
-  nothingMissing: '没有已知缺失的事务。',
+  recoverWhy: '仍有数据的成员太少，无法构成法定人数。其中成员 {member} 的写入最新。',
+  recoverServersWhy: '数据完整的服务器太少，无法安全地选举。其中成员 {member} 的写入最新。',
+  recoverKeeps:
+    '成员 {member} 以自己的数据单独继续运行，所有会话都会过期。之后必须替换其他成员（{members}）。',
+  recoverServersKeeps: '每个成员都将得到成员 {member} 的 {znodes} 个 znode，旧文件将被归档。',
+  recoverLoses: '日志中至少丢失 {count} 个之后的条目，它们可能已被确认。',
   rebuild: '从最新备份重建',
   rebuildWhy: '没有可读的数据目录，因此备份是数据的唯一副本。',
-  rebuildLoses: '备份 {backup} 之后的所有写入都将丢失。',
+  rebuildNewerWhy: '仍有数据的成员太少，无法构成法定人数，而备份比它们的数据更新。',
+  rebuildOlderWhy: '备份中的写入，剩余的数据都有。只有在不信任剩余数据时才选择它。',
+  rebuildKeeps: '每个成员都将得到备份中的 {znodes} 个 znode，所有会话都会过期。旧文件将被归档。',
+
+  freeSpace: '释放磁盘空间',
+  freeSpaceWhy:
+    '{folder} 所在的卷已满，成员无法存储写入。请删除该卷上的其他文件，或运行 `muster archive prune`。',
+  inspectionFailed: '使数据目录可读',
+  inspectionFailedWhy: 'Muster 无法判断哪个步骤是安全的，并会继续重试。{problem}{todo}',
+  examineCopies: '检查剩余的数据',
+  examineCopiesWhy:
+    '数据还有一份副本，但 Muster 无法使用它。{problem}如果无法修复，可用 `muster reset` 放弃它。',
+  backupUnreadable: '无法读取备份 {name}：{problem}。',
+  readLogs: '查看成员的日志',
+  readLogsWhy: '成员在重启后仍未恢复，Muster 不知道原因。`muster logs` 会显示它们报告的内容。',
 
   reset: '重新开始',
   resetWithoutData: '没有可读的数据目录，也没有备份，因此数据无法恢复。',
-  resetUnrecoverable: '数据无法恢复。{problem}',
-  inspectionFailed: '无法检查数据目录，Muster 将重试。{problem}',
-  resetStuck: '成员在重启后仍未恢复，Muster 没有其他修复方法。',
   resetPreview:
     '新集群没有任何 znode。旧数据将移入归档，流量和所有故障都会结束，你自己的客户端需要重启。设置和备份会保留。',
 
+  directoryUnknown: {
+    what: '无法读取成员 {member} 的数据目录，因此它可能仍有数据：{problem}。',
+    todo: '请先解决该问题。如果数据已永久丢失，请在“恢复”页面或用 `muster recover` 继续。',
+  },
   notPractice: {
     what: '只有本地集群可以被替换为新集群。',
     todo: '请结束演练或预演，或用 --data 选择本地集群。',

@@ -50,5 +50,7 @@ export const repairMessages = defineMessages('repair', {
   willResume: 'The autopilot will resume member {member}.',
   willRestart: 'The autopilot will restart member {member}.',
   willReplace: 'The autopilot will replace member {member}.',
+  mustDecide:
+    'The autopilot stops here. It cannot know whether the lost data will return, or which writes you can give up.',
   willNot: 'The autopilot leaves this step to you.',
 });

@@ -50,5 +50,6 @@ export const repair: Translation<typeof repairMessages> = {
   willResume: '自动恢复将唤醒成员 {member}。',
   willRestart: '自动恢复将重启成员 {member}。',
   willReplace: '自动恢复将替换成员 {member}。',
+  mustDecide: '自动恢复到此为止。它无法知道丢失的数据能否找回，也不知道你可以放弃哪些写入。',
   willNot: '自动恢复不处理这一步，需手动操作。',
 };

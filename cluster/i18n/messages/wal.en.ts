@@ -48,7 +48,7 @@ export const walMessages = defineMessages('wal', {
   noLog: 'The member has no log.',
   directorySkipped: '{name} cannot be read: {reason}. Entries stored only there are not counted.',
   directoriesMissing: {
-    one: 'The ensemble has {members} members, but only one directory was provided. The other logs were not checked.',
+    one: 'The ensemble has {members} members, but only one has a data directory that could be checked.',
     other:
       'The ensemble has {members} members, but only {count} directories were provided. The other logs were not checked.',
   },

@@ -14,6 +14,7 @@ import type { FailureAccount, RecordedFailure } from '#api/history/accounts.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { epochOf } from '#api/history/log-ranges.ts';
 import type { LaneMark, Lanes, TimeRange } from '#api/history/timeline.ts';
+import type { LostWrites } from '#api/recovery/lost-writes.ts';
 import type { PermittedRollback } from '#api/workload/workload.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { RecordedStep } from '#engine/observation/observed-step.ts';
@@ -27,6 +28,7 @@ import { repairMessages } from '#i18n/messages/repair.en.ts';
 import { timelineMessages } from '#i18n/messages/timeline.en.ts';
 import { highestZxid } from '../client-history/acknowledged-writes.ts';
 import type { ClientService } from '../client-history/client-service.ts';
+import type { LossRecord } from '../client-history/histories.ts';
 import type { FaultEnding } from '../faults/fault-lifecycle.ts';
 import { LocalTimeline } from '../timeline/local-timeline.ts';
 import type { AccountSource } from './account-source.ts';
@@ -253,8 +255,20 @@ export class AccountService {
     this.#effects.addTraffic(report);
   }
 
-  addRestore({ zxid, fromMs }: PermittedRollback): void {
-    this.#effects.addRestore({ zxid: Number(zxid), atMs: fromMs });
+  addRestore({ fromMs }: PermittedRollback): void {
+    this.#effects.addRestore({ atMs: fromMs });
+  }
+
+  /** A reset replaces the record, so each call looks it up. */
+  readonly lossRecord: LossRecord = {
+    isOwn: (origin) => this.#effects.lossRecord.isOwn(origin),
+    preview: (kept, changed) => this.#effects.lossRecord.preview(kept, changed),
+    installed: (kept, resumesAt) => this.#effects.lossRecord.installed(kept, resumesAt),
+  };
+
+  lostWrites(id: number): Result<LostWrites, ApiError> {
+    const failure = this.#failures.find((candidate) => candidate.id === id);
+    return failure === undefined ? fail(accountErrors.unknownFailure({ id })) : ok(failure.data.lostWrites);
   }
 
   /** Runs a restore of the whole tree. */

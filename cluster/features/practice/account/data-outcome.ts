@@ -1,6 +1,7 @@
 /** What one failure did to the data: which writes were lost or discarded, and which znodes were deleted. */
 
 import type { DataChange, FailureSummary } from '#api/history/accounts.ts';
+import type { LostWrites } from '#api/recovery/lost-writes.ts';
 import { shellQuote } from '#base/command-text.ts';
 import { hexId } from '#base/ids.ts';
 import { nameMembers } from '#features/shared/timeline/member-names.ts';
@@ -29,9 +30,9 @@ export interface Deletion extends Change {
 }
 
 export class DataOutcome {
-  /** The gaps that the failure has left in the history. */
-  gaps: readonly HistoryGap[] = [];
-  lost: (Change & { backup: string | null }) | null = null;
+  /** The gaps of the history before the failure has changed it. Their writes belong to earlier failures. */
+  earlierGaps: readonly HistoryGap[] | null = null;
+  lost: (Change & { readonly list: Omit<LostWrites, 'doubt'>; backup: string | null }) | null = null;
   /** Why more writes may be lost than were counted. */
   doubt: DisplayText | null = null;
   /** The uncommitted entries that each member has discarded. */
@@ -67,6 +68,10 @@ export class DataOutcome {
       ...(this.#diverged.size === 0 ? [] : [divergence]),
       ...this.deletions.map(deletionText),
     ];
+  }
+
+  get lostWrites(): LostWrites {
+    return { ...(this.lost?.list ?? { count: 0, operations: [], omitted: 0 }), doubt: this.doubt };
   }
 
   /** The number of lost writes and of deleted subtrees that have not been restored. */

@@ -13,12 +13,14 @@ import { accountMessages as messages } from '#i18n/messages/account.en.ts';
 import { clientRecoveryMessages } from '#i18n/messages/client-recovery.en.ts';
 import { timelineMessages } from '#i18n/messages/timeline.en.ts';
 import { ClientService, isListed } from '../client-history/client-service.ts';
+import type { LossRecord } from '../client-history/histories.ts';
 import type { MissingItem } from '../client-history/missing-items.ts';
 import type { Interruption, ObservedSession } from '../client-history/session-history.ts';
 import { reportAgeMaxMs } from '../health/context.ts';
 import type { AccountSource } from './account-source.ts';
 import { type Cause, expiryCause, processCause } from './causes.ts';
 import type { Wait } from './client-impact.ts';
+import { DataOutcome } from './data-outcome.ts';
 import { Deletions } from './deletions.ts';
 import type { Failure } from './failure.ts';
 import { LossCheck } from './loss-check.ts';
@@ -58,7 +60,6 @@ export class Effects {
   #synchronized = '';
   /** The running reads of the servers' logs. They can be slow, so a failure may end before them. */
   #serverReads = 0;
-  #lastExitAtMs = 0;
   #workloadStartedAtMs = 0;
 
   constructor(source: AccountSource, failures: FailureList) {
@@ -170,7 +171,7 @@ export class Effects {
 
   addTraffic(report: TrafficReport): void {
     this.clients.add(report);
-    this.#losses.addTraffic(report);
+    this.#losses.addTraffic(report, this.#failures.all().at(-1)?.data);
     this.#deletions.noteTraffic(report.writes);
     const open = this.#failures.open();
     if (open === null) return;
@@ -181,8 +182,6 @@ export class Effects {
   addEvent(event: EnsembleEvent): void {
     const { kind, atMs, member, facts, finding } = event;
     if (processCause(event)?.kind === 'exit' && member !== null) {
-      // A member can acknowledge writes between the request to stop and its exit.
-      this.#lastExitAtMs = this.#source.nowMs();
       this.clients.sessions.memberExited(member, atMs);
       this.#losses.memberExited(member, this.#source.view());
     }
@@ -195,8 +194,18 @@ export class Effects {
     if (open !== null) this.#addRepair(open, event);
   }
 
-  /** A restore that began at `atMs` has replaced the whole tree with that at `zxid`. */
-  addRestore(restore: { readonly zxid: number; readonly atMs: number }): void {
+  readonly lossRecord: LossRecord = {
+    isOwn: (origin) => this.#losses.histories.isOwn(origin),
+    preview: (kept, changed) => this.#losses.preview(this.#failures.open()?.data ?? null, kept, changed),
+    installed: (kept, resumesAt) => {
+      const data = this.#failures.all().at(-1)?.data ?? new DataOutcome();
+      this.#losses.installed(data, kept, resumesAt);
+      return () => data.lostWrites;
+    },
+  };
+
+  /** A restore that began at `atMs` has replaced the whole tree. */
+  addRestore(restore: { readonly atMs: number }): void {
     const failure = this.#failures.addCause({
       kind: 'fault',
       atMs: restore.atMs,
@@ -205,7 +214,6 @@ export class Effects {
       label: () => timelineMessages.restore,
     });
     failure.data.isRestore = true;
-    this.#losses.replaced(failure.data, restore);
   }
 
   /** Call after each change of the ensemble's view. */
@@ -240,15 +248,11 @@ export class Effects {
   }
 
   #addRepair({ data, events }: Failure, event: EnsembleEvent): void {
-    const { kind, atMs, member, facts, finding } = event;
+    const { kind, atMs, member, finding } = event;
     const text = repairText(event, this.#source.view().engine);
     if (text !== null) events.add({ kind: 'data', atMs, text });
     if (kind === 'diverged' || finding?.kind === 'diverged' || finding?.kind === 'treesDiffer')
       data.addDivergence(finding?.kind === 'diverged' ? finding.member : kind === 'diverged' ? member : null);
-    if (kind !== 'recoveryFinished' && kind !== 'rebuildFinished') return;
-    // The log of an embedded survivor shows what it has kept. The old history ended when the last member stopped.
-    if (facts['zxid'] === undefined) this.#losses.forced(data);
-    else this.#losses.replaced(data, { zxid: Number(facts['zxid']), atMs: this.#lastExitAtMs });
   }
 
   /** A client can still be without service when the ensemble is healthy again. */

@@ -23,6 +23,7 @@ export function accountHandlers(
     'account.check': async ({ path }) =>
       live === null ? fail(accountErrors.withheld()) : ok(live.clients.check(path)),
     'account.dismiss': async ({ id }) => live?.dismiss(id) ?? fail(accountErrors.withheld()),
+    'account.lostWrites': async ({ id }) => live?.lostWrites(id) ?? fail(accountErrors.withheld()),
     'lanes.read': async (input) => accounts.readLanes(input),
     'log.acknowledgement': async ({ zxid }) => ok(live?.clients.writes.find(Number(zxid)) ?? null),
     'session.byMember': async () => ok(live?.clients.byMember() ?? []),

@@ -70,7 +70,9 @@ async function readServerGap(
   const toMs = startTimeOf(leader);
   const first = await storage.findInLog({ member, position: { kind: 'time', timeMs: toMs } });
   const below = Number.POSITIVE_INFINITY;
-  return first.ok ? [{ after: lastBelow(first.value.index ?? below), below, fromMs: 0, toMs }] : null;
+  return first.ok
+    ? [{ after: lastBelow(first.value.index ?? below), below, fromMs: 0, toMs, isFork: true }]
+    : null;
 }
 
 export function startTimeOf({ report, reportedAtMs }: MemberView): number {

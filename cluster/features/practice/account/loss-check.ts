@@ -3,17 +3,28 @@
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '#api/findings/findings.ts';
 import { epochOf } from '#api/history/log-ranges.ts';
+import type { LostWrites } from '#api/recovery/lost-writes.ts';
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';
+import type { DisplayText } from '#i18n/message.ts';
 import { accountMessages as messages } from '#i18n/messages/account.en.ts';
-import type { HistoryGap } from '../client-history/acknowledged-writes.ts';
+import { lostWritesMessages } from '#i18n/messages/lost-writes.en.ts';
+import {
+  type HistoryGap,
+  operationsWithin,
+  type RecordedOperation,
+} from '../client-history/acknowledged-writes.ts';
 import type { ClientService } from '../client-history/client-service.ts';
+import { type ChangedZnodes, Histories, type KeptState } from '../client-history/histories.ts';
+import { listWrites } from '../client-history/list-writes.ts';
 import type { AccountSource } from './account-source.ts';
 import type { DataOutcome } from './data-outcome.ts';
 import { readGaps, startTimeOf, type Takeover } from './leader-history.ts';
 import { WriteGroups } from './write-groups.ts';
 
 const attemptsMax = 5;
-const gapsMax = 200;
+const separateGapsMax = 200;
+/** A busy member reports the last writes of a replaced history up to this long afterwards. */
+const lateReportMs = 5_000;
 const unbounded = Number.POSITIVE_INFINITY;
 
 export class LossCheck {
@@ -24,8 +35,9 @@ export class LossCheck {
   #attempts = 0;
   #isReading = false;
   #hasServed = false;
-  /** The gaps of all failures, so that no write is reported as lost twice. */
-  #counted: readonly HistoryGap[] = [];
+  readonly histories: Histories;
+  /** The writes of servers that ran outside the ensemble. No history has them. */
+  #separate: readonly HistoryGap[] = [];
   readonly #batching = new Set<number>();
   /** A member has exited in this term while it may have had unreported writes. */
   #incompleteTerm = -1;
@@ -33,15 +45,20 @@ export class LossCheck {
   constructor(source: AccountSource, clients: ClientService) {
     this.#source = source;
     this.#clients = clients;
+    this.histories = new Histories(clients.writes);
   }
 
   isChecked(view: EnsembleView): boolean {
     return this.#checked !== null && this.#checked.key === leadershipOf(view)?.key;
   }
 
-  addTraffic({ member, isBatching }: TrafficReport): void {
-    if (isBatching) this.#batching.add(member);
-    else this.#batching.delete(member);
+  /** `data` belongs to the latest failure, which a late report can still add to. */
+  addTraffic(report: TrafficReport, data: DataOutcome | undefined): void {
+    if (report.isBatching) this.#batching.add(report.member);
+    else this.#batching.delete(report.member);
+    const earlier = data?.earlierGaps ?? null;
+    if (data === undefined || earlier === null) return;
+    if (!operationsWithin(report, this.histories.presentGaps, earlier).next().done) this.#count(data);
   }
 
   /** The proxy of a ZooKeeper server outlives it, and reports everything. */
@@ -81,30 +98,52 @@ export class LossCheck {
       this.#attempts = 0;
       this.#checked = leadership;
       if (gaps === null) data.doubt = messages.historyUnreadable;
-      else this.#count(data, [...data.gaps, ...gaps]);
+      else this.#change(data, gaps, () => this.histories.elected(gaps));
       await onGaps(gaps ?? []);
     });
   }
 
-  /** A recovery or a restore that began at `atMs` has installed the history up to `zxid`. */
-  replaced(data: DataOutcome, { zxid, atMs }: { readonly zxid: number; readonly atMs: number }): void {
-    this.#checked = null;
-    // Servers without data may have started another history. A recovery from the intact server discards that one instead.
-    const fork = data.gaps.find(
-      ({ below, toMs, member }) =>
-        below === unbounded &&
-        member === undefined &&
-        zxid > this.#clients.writes.highestZxid({ fromMs: toMs, toMs: atMs }),
-    );
-    const gaps = data.gaps.map((gap) => (gap === fork ? { ...gap, fromMs: gap.toMs, toMs: atMs } : gap));
-    this.forced(data, zxid);
-    this.#count(data, [...gaps, { after: zxid, below: unbounded, fromMs: 0, toMs: atMs }]);
+  /** The writes that clients would miss after `kept` was installed. `data` belongs to the open failure. */
+  preview(data: DataOutcome | null, kept: KeptState, changed?: ChangedZnodes): LostWrites {
+    const gaps = this.histories.gapsAfter(kept, { below: unbounded, toMs: unbounded });
+    const found = this.#clients.writes.within([...gaps, ...this.#separate], data?.earlierGaps ?? this.#gaps);
+    const doubt =
+      this.#doubtAbout(kept, gaps) ??
+      (changed?.isComplete === false ? lostWritesMessages.tooManyZnodes : null) ??
+      (isEnsembleServing(this.#source.view()) ? lostWritesMessages.stillServing : null);
+    const listed = changed === undefined ? found : onPaths(found, changed.paths);
+    return { ...listWrites(listed, this.#clients.sessions.identify), doubt };
   }
 
-  /** Without a quorum, writes can be lost that are not in the record. */
-  forced(data: DataOutcome, zxid = unbounded): void {
-    const isIncomplete = this.#incompleteTerm >= Math.min(epochOf(zxid), this.#checked?.term ?? unbounded);
-    if (!this.#hasServed || isIncomplete) data.doubt = messages.recordIncomplete;
+  /** `resumesAt` is the first zxid of the new history, or null if that can use earlier zxids again. */
+  installed(data: DataOutcome, kept: KeptState, resumesAt: number | null): void {
+    const nowMs = this.#source.nowMs();
+    const end =
+      resumesAt === null
+        ? { below: unbounded, toMs: nowMs }
+        : { below: resumesAt, toMs: nowMs + lateReportMs };
+    data.doubt = this.#doubtAbout(kept, this.histories.gapsAfter(kept, end)) ?? data.doubt;
+    this.#checked = null;
+    this.#change(data, [], () => this.histories.installed(kept, end));
+  }
+
+  /** Why a history with these gaps may lack writes that are not in the record. */
+  #doubtAbout({ zxid, origin }: KeptState, [last]: readonly HistoryGap[]): DisplayText | null {
+    if (origin?.cluster === null) return lostWritesMessages.unknownOrigin;
+    if (!this.#isCompleteAfter(last?.after ?? zxid)) return messages.recordIncomplete;
+    const { engine, members } = this.#source.view();
+    const hasUnobservedPort =
+      engine === 'zookeeper' && members.some(({ report }) => Boolean(report?.tlsPort));
+    return hasUnobservedPort ? lostWritesMessages.unobservedClients : null;
+  }
+
+  #isCompleteAfter(zxid: number): boolean {
+    const hasUnreported = this.#incompleteTerm >= Math.min(epochOf(zxid), this.#checked?.term ?? unbounded);
+    return this.#hasServed && !hasUnreported && this.#clients.writes.isCompleteAfter(zxid);
+  }
+
+  get #gaps(): readonly HistoryGap[] {
+    return [...this.histories.presentGaps, ...this.#separate];
   }
 
   /** The record lacks the writes that precede the first term of a reopened ensemble. */
@@ -117,7 +156,7 @@ export class LossCheck {
   #addSeparateHistories({ members }: EnsembleView, data: DataOutcome): void {
     for (const member of members) {
       const isSeparate = member.report?.isStandalone === true && 'pid' in member.process;
-      const open = data.gaps.find((gap) => gap.member === member.id && gap.toMs === unbounded);
+      const open = this.#separate.find((gap) => gap.member === member.id && gap.toMs === unbounded);
       if (!isSeparate && open === undefined) continue;
       const gap = {
         after: 0,
@@ -126,32 +165,46 @@ export class LossCheck {
         fromMs: open?.fromMs ?? startTimeOf(member),
         toMs: isSeparate ? unbounded : this.#source.nowMs(),
       };
-      this.#count(data, [...data.gaps.filter((other) => other !== open), gap]);
+      this.#change(data, [], () => {
+        this.#separate = [...this.#separate.filter((other) => other !== open), gap].slice(-separateGapsMax);
+      });
     }
   }
 
-  #count(data: DataOutcome, gaps: readonly HistoryGap[]): void {
-    const { writes, sessions } = this.#clients;
-    const earlier = this.#counted.filter((gap) => !data.gaps.includes(gap));
-    // The gap of an ordinary election has no write, and is not kept.
-    data.gaps = gaps
-      .filter((gap) => gap.below === unbounded || writes.within([gap]).length > 0)
-      .slice(-gapsMax);
-    this.#counted = [...earlier, ...data.gaps].slice(-gapsMax);
-    if (gaps.some(({ after, member }) => member === undefined && !writes.isCompleteAfter(after)))
+  /** Applies a change of the gaps, and counts what the failure has lost. `elected` are the gaps of a new leader. */
+  #change(data: DataOutcome, elected: readonly HistoryGap[], apply: () => void): void {
+    data.earlierGaps ??= this.#gaps;
+    apply();
+    const { writes } = this.#clients;
+    const hasLost = (gap: HistoryGap) => !writes.within([gap]).next().done;
+    if (
+      elected.some(
+        (gap) => !(hasLost(gap) ? this.#isCompleteAfter(gap.after) : writes.isCompleteAfter(gap.after)),
+      )
+    )
       data.doubt = messages.recordIncomplete;
-    const found = data.gaps.length === 0 ? [] : writes.within(data.gaps, earlier);
-    if (found.length === (data.lost?.writes.count ?? 0)) return;
+    this.#count(data);
+  }
+
+  #count(data: DataOutcome): void {
+    const { writes, sessions } = this.#clients;
+    const earlier = data.earlierGaps ?? [];
+    const gaps = this.#gaps.filter((gap) => !earlier.includes(gap));
+    const groups = new WriteGroups(sessions.identify);
+    let [first, last] = [unbounded, 0];
+    for (const { write } of writes.within(gaps, earlier)) {
+      // A `multi` counts once, with its first path.
+      if (write.zxid !== last) groups.add([write]);
+      [first, last] = [Math.min(first, write.zxid), write.zxid];
+    }
+    if (groups.count === (data.lost?.writes.count ?? 0)) return;
+    const list = listWrites(writes.within(gaps, earlier), sessions.identify);
     const lost: DataOutcome['lost'] =
-      found.length === 0
-        ? null
-        : { writes: new WriteGroups(sessions.identify).add(found), index: null, backup: null };
+      groups.count === 0 ? null : { writes: groups, list, index: null, backup: null };
     data.lost = lost;
-    const [gap] = data.gaps;
+    const gap = gaps.find(({ after, below }) => after < first && first < below);
     if (lost === null || gap === undefined || gap.member !== undefined) return;
-    this.forced(data, gap.after);
     this.#source.run(async () => {
-      const first = found.reduce((lowest, { zxid }) => Math.min(lowest, zxid), unbounded);
       lost.index = await indexOfZxid(this.#source, gap.after);
       lost.backup =
         (await this.#source.backups()).findLast(
@@ -159,6 +212,10 @@ export class LossCheck {
         )?.name ?? null;
     });
   }
+}
+
+function* onPaths(operations: Iterable<RecordedOperation>, paths: ReadonlySet<string>) {
+  for (const operation of operations) if (paths.has(operation.write.path)) yield operation;
 }
 
 /** Null if the leader's log does not have the transaction, or cannot be read. */

@@ -94,6 +94,7 @@ const operatorSteps: Partial<Record<NextStep['kind'], PageName>> = {
   recover: 'lost-majority',
   rebuild: 'older-backup',
   reset: 'older-backup',
+  obstacle: 'no-quorum',
 };
 
 /** Returns an escalation if quorum cannot be restored without the operator. */

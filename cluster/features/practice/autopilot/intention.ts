@@ -26,6 +26,7 @@ export function intentionOf(
   policies: readonly Policy[],
 ): NextStep['autopilot'] {
   if (calls.length === 0) return undefined;
+  if (kind === 'recover' || kind === 'rebuild') return { atMs: null, text: messages.mustDecide };
   const [action, text] = actions[kind] ?? [];
   const actsAfter = (delayMs: number) =>
     policies

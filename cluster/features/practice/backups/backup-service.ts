@@ -37,6 +37,7 @@ import { checkOutputFile, type OutputFile } from '#features/shared/tree-files/ou
 import { TransferFiles } from '#features/shared/tree-files/transfer-files.ts';
 import { backupErrors } from '#i18n/messages/backup.en.ts';
 import { supervisorErrors } from '#i18n/messages/supervisor.en.ts';
+import type { LossRecord } from '../client-history/histories.ts';
 import { BackupStore, formatClusterId } from './backup-store.ts';
 import { backupJobs } from './jobs.ts';
 import { Restorer } from './restorer.ts';
@@ -52,6 +53,7 @@ export interface BackupServiceOptions extends ChangeEnvironment {
   readonly event: (event: NewEvent) => void;
   /** Runs the replacement of the whole tree, so that the account does not take its stops for a failure. */
   readonly duringRestore: <Value>(restore: () => Promise<Value>) => Promise<Value>;
+  readonly losses: LossRecord;
   /** Reports that a restore rolled the ensemble back. */
   readonly onRollback: (cut: PermittedRollback) => void;
 }

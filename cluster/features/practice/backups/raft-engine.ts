@@ -41,7 +41,10 @@ export const raftEngine: TreeEngine = {
       { timeoutMs: jobTimeoutMs },
     );
     if (replaced.ok || indeterminateCodes.has(replaced.error.code))
-      onRollback({ zxid: sourceZxid, fromMs, toMs: Date.now() });
+      onRollback(
+        { zxid: sourceZxid, fromMs, toMs: Date.now() },
+        replaced.ok ? Number(replaced.value.zxid) : null,
+      );
     if (!replaced.ok) return replaced;
     const { zxid } = replaced.value;
     // Clients kept writing after the first safety backup, so save the state just before the restore too.

@@ -65,10 +65,12 @@ function createRestorer(script: (readonly JobMessage[])[]) {
     event: (event) => events.push(event),
     duringRestore: (restore) => restore(),
     onRollback: () => undefined,
+    losses: { isOwn: () => true, preview: () => noLoss, installed: () => () => noLoss },
   });
   return { restorer, events };
 }
 
+const noLoss = { count: 0, doubt: null, operations: [], omitted: 0 };
 const conflict: ApiError = {
   code: 'refused',
   what: 'Another client changed /queue.',

@@ -11,6 +11,7 @@ import type {
   RestoreOutcome,
   RestorePlan,
   RestoreRequest,
+  TreeDifference,
 } from '#api/recovery/backups.ts';
 import type { CopyPreviewRequest, WrittenOutcome } from '#api/tree/tree-operations.ts';
 import type { PermittedRollback } from '#api/workload/workload.ts';
@@ -22,11 +23,13 @@ import { ownerCredential } from '#engine/member/protocol/owner-key.ts';
 import { notConfirmed } from '#features/shared/tree-files/not-confirmed.ts';
 import type { JobSource } from '#features/shared/tree-files/source.ts';
 import { backupErrors } from '#i18n/messages/backup.en.ts';
+import type { ChangedZnodes, KeptState, LossRecord } from '../client-history/histories.ts';
 import { formatClusterId } from './backup-store.ts';
 import { servingMembers } from './committed-log.ts';
 import { withPartialRestore, withSafetyBackup } from './errors.ts';
 import { ImportRecords } from './import-records.ts';
 import { backupJobs, treeJobPart } from './jobs.ts';
+import { stateOfFile } from './kept-state.ts';
 import { confirmsFullRestore } from './plan-id.ts';
 import type { TreeSources } from './sources.ts';
 
@@ -40,6 +43,7 @@ export interface RestorerOptions extends ChangeEnvironment {
   readonly event: (event: NewEvent) => void;
   /** Runs the replacement of the whole tree, so that the account does not take its stops for a failure. */
   readonly duringRestore: <Value>(restore: () => Promise<Value>) => Promise<Value>;
+  readonly losses: LossRecord;
   /** Reports that a restore rolled the ensemble back. */
   readonly onRollback: (cut: PermittedRollback) => void;
 }
@@ -76,12 +80,12 @@ export class Restorer {
 
   async plan(request: RestoreRequest): Outcome<RestorePlan> {
     const spec = await this.#resolve(request);
-    return spec.ok ? this.#plan(spec.value) : spec;
+    return spec.ok ? this.#planRestore(spec.value) : spec;
   }
 
   async restore(request: RestoreRequest): Outcome<RestoreOutcome> {
     const spec = await this.#resolve(request);
-    return spec.ok ? this.#execute(spec.value, request) : spec;
+    return spec.ok ? this.#execute({ ...spec.value, isRestore: true }, request) : spec;
   }
 
   planImport(request: ImportRequest): Outcome<RestorePlan> {
@@ -150,8 +154,22 @@ export class Restorer {
     return ok({ id, difference, destroys, ...(placement && { placement }), ...(impact && { impact }) });
   }
 
+  async #planRestore(spec: RestoreSpec): Outcome<Plan> {
+    const planned = await this.#plan(spec);
+    if (!planned.ok || !planned.value.destroys || spec.source === null) return planned;
+    const { difference, zxid } = planned.value;
+    const kept = await this.#stateOf(spec.source, zxid);
+    const changed = spec.part === null ? undefined : changedZnodes(difference);
+    return ok({ ...planned.value, lostWrites: this.#options.losses.preview(kept, changed) });
+  }
+
+  async #stateOf(source: JobSource, zxid: string | undefined): Promise<KeptState> {
+    if (source.kind === 'file') return stateOfFile(source.file, zxid, this.#options.ensembleStore);
+    return { zxid: Number(zxid ?? source.upTo ?? Number.POSITIVE_INFINITY) };
+  }
+
   async #execute(
-    spec: RestoreSpec,
+    spec: RestoreSpec & { readonly isRestore?: true },
     { confirm }: Pick<RestoreRequest, 'confirm'>,
     control: JobControl = {},
   ): Outcome<MergeOutcome> {
@@ -159,7 +177,7 @@ export class Restorer {
     // Most subtree restores overwrite nothing, so one job can both plan and write.
     if (part !== null && confirm === null)
       return this.#merge({ ...spec, part }, { confirm, before: null, control });
-    const planned = await this.#plan(spec);
+    const planned = await (spec.isRestore ? this.#planRestore(spec) : this.#plan(spec));
     if (!planned.ok) return planned;
     const plan = planned.value;
     const isConfirmed = part === null ? confirmsFullRestore(confirm ?? '', plan.id) : plan.id === confirm;
@@ -171,22 +189,41 @@ export class Restorer {
     const done = await (spec.part === null
       ? this.#replace(spec, { plan, before })
       : this.#merge(spec, { confirm, before, control }));
-    return done.ok ? done : fail(withSafetyBackup(done.error, before));
+    return done.ok
+      ? ok({ lostWrites: plan.lostWrites, ...done.value })
+      : fail(withSafetyBackup(done.error, before));
   }
 
   async #replace(
     { source }: { readonly source: JobSource },
     { plan, before }: { readonly plan: Plan; readonly before: SafetyBackup },
   ): Outcome<RestoreOutcome> {
-    const { sources, takeSafetyBackup, duringRestore, onRollback } = this.#options;
+    const { sources, takeSafetyBackup, duringRestore, onRollback, losses } = this.#options;
     const noted = this.noteDeletion(['/']);
     if (!noted.ok) return noted;
+    const kept = await this.#stateOf(source, plan.zxid);
+    let readLoss = () => plan.lostWrites;
     const replaced = await duringRestore(() =>
-      sources.replace({ source, zxid: plan.zxid ?? '0', takeSafetyBackup, onRollback }),
+      sources.replace({
+        source,
+        zxid: plan.zxid ?? '0',
+        takeSafetyBackup,
+        onRollback: (cut, resumesAt) => {
+          onRollback(cut);
+          readLoss = losses.installed(kept, resumesAt);
+        },
+      }),
     );
     if (!replaced.ok) return replaced;
     const { before: last, ...outcome } = replaced.value;
-    return ok(this.#reportSuccess('/', { ...plan, ...outcome, ...safetyBackupFields(last ?? before) }));
+    return ok(
+      this.#reportSuccess('/', {
+        ...plan,
+        ...outcome,
+        lostWrites: readLoss(),
+        ...safetyBackupFields(last ?? before),
+      }),
+    );
   }
 
   async #merge(
@@ -251,6 +288,13 @@ export class Restorer {
   get #credential(): string {
     return ownerCredential(this.#options.ensembleStore.record.secret);
   }
+}
+
+function changedZnodes({ added, changed, removed, listed }: TreeDifference): ChangedZnodes {
+  const paths = new Set(
+    listed.flatMap(({ path, what }) => (what === 'kept' || what === 'skipped' ? [] : path)),
+  );
+  return { paths, isComplete: paths.size >= added + changed + removed };
 }
 
 function safetyBackupFields(before: SafetyBackup): Pick<RestoreOutcome, 'before' | 'beforeZxid'> {

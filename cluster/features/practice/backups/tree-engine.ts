@@ -20,8 +20,8 @@ export interface Replacement {
   readonly zxid: string;
   /** Takes a safety backup of the current tree, or of the tree as of `upTo`. */
   readonly takeSafetyBackup: (upTo: string | null) => Promise<Result<BackupView, ApiError>>;
-  /** Reports that the restore rolled the ensemble back, or may have. */
-  readonly onRollback: (cut: PermittedRollback) => void;
+  /** Reports that the restore rolled the ensemble back, or may have. `resumesAt` is its own zxid, if that is known. */
+  readonly onRollback: (cut: PermittedRollback, resumesAt: number | null) => void;
 }
 
 export interface Replaced extends Pick<RestoreOutcome, 'archived'> {

@@ -43,7 +43,7 @@ export const zooKeeperEngine: TreeEngine = {
       const input = { source, servers: servers.value, epochSeen };
       const done = await offline.run(backupJobs.installTree, input, { timeoutMs: jobTimeoutMs });
       if (!done.ok) return done;
-      onRollback({ zxid: sourceZxid, fromMs, toMs: Date.now() });
+      onRollback({ zxid: sourceZxid, fromMs, toMs: Date.now() }, Number(done.value.zxid));
       return ok({ ...done.value, before: last.ok ? last.value : null });
     });
   },

@@ -4,8 +4,8 @@ import { isWithin } from '#base/path.ts';
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';
 import { WriteCursor, writeKinds } from '#engine/observation/write-records.ts';
 
-/** This holds some hundred thousand writes under a heavy load, and tens of thousands under a light one. */
-const keptBytesMax = 16 * 1024 * 1024;
+/** This holds a hundred thousand writes or more under a heavy load, and tens of thousands under a light one. */
+const keptBytesMax = 32 * 1024 * 1024;
 const batchOverheadBytes = 300;
 
 export interface Write {
@@ -22,6 +22,13 @@ export interface HistoryGap {
   readonly toMs: number;
   /** Only the writes that this member has acknowledged are missing. */
   readonly member?: number;
+  /** Servers that had lost their files have used the same zxids again since `toMs`. */
+  readonly isFork?: true;
+}
+
+export interface RecordedOperation {
+  readonly write: WriteCursor;
+  readonly atMs: number;
 }
 
 type Batch = Pick<TrafficReport, 'member' | 'atMs' | 'writes'>;
@@ -55,25 +62,12 @@ export class AcknowledgedWrites {
     return highestZxid(this.#batches.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs));
   }
 
-  /** The writes in any of the `gaps` and in none of the `earlier` ones. A `multi` counts once, with its first path. */
-  within(gaps: readonly HistoryGap[], earlier: readonly HistoryGap[] = []): readonly Write[] {
-    const found: Write[] = [];
-    for (const { member, atMs, writes } of this.#batches) {
-      let zxid = 0;
-      const includes = (gap: HistoryGap) =>
-        zxid > gap.after &&
-        zxid < gap.below &&
-        atMs >= gap.fromMs &&
-        atMs <= gap.toMs &&
-        (gap.member ?? member) === member;
-      for (const write = new WriteCursor(writes); write.next(); ) {
-        if (write.zxid === zxid) continue;
-        zxid = write.zxid;
-        if (gaps.some(includes) && !earlier.some(includes))
-          found.push({ zxid, session: write.session, path: write.path });
-      }
-    }
-    return found;
+  /**
+   * The operations in any of the `gaps` and in none of the `earlier` ones. Those of a `multi` follow each other. The
+   * cursor is valid until the next operation is read.
+   */
+  *within(gaps: readonly HistoryGap[], earlier: readonly HistoryGap[] = []): Generator<RecordedOperation> {
+    for (const batch of gaps.length === 0 ? [] : this.#batches) yield* operationsWithin(batch, gaps, earlier);
   }
 
   find(zxid: number): Omit<Batch, 'writes'> | null {
@@ -92,6 +86,22 @@ export class AcknowledgedWrites {
 
   since(fromMs: number): readonly Uint8Array[] {
     return this.#batches.filter(({ atMs }) => atMs >= fromMs).map(({ writes }) => writes);
+  }
+}
+
+export function* operationsWithin(
+  { member, atMs, writes }: Batch,
+  gaps: readonly HistoryGap[],
+  earlier: readonly HistoryGap[],
+): Generator<RecordedOperation> {
+  const applies = (gap: HistoryGap) =>
+    atMs >= gap.fromMs && atMs <= gap.toMs && (gap.member ?? member) === member;
+  const [included, excluded] = [gaps.filter(applies), earlier.filter(applies)];
+  if (included.length === 0) return;
+  for (const write = new WriteCursor(writes); write.next(); ) {
+    const { zxid } = write;
+    const contains = ({ after, below }: HistoryGap) => zxid > after && zxid < below;
+    if (included.some(contains) && !excluded.some(contains)) yield { write, atMs };
   }
 }
 

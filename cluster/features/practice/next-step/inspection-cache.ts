@@ -3,13 +3,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isEnsembleServing } from '#api/findings/findings.ts';
 import type { NextStep } from '#api/recovery/next-step.ts';
-import { startAgain } from '#api/recovery/start-again.ts';
 import type { BackgroundTasks } from '#control/supervisor/background-tasks.ts';
 import { nextStepMessages as messages } from '#i18n/messages/next-step.en.ts';
 import { BackupStore } from '../backups/backup-store.ts';
 import { filesChangedAtMs, type InspectionSource, inspectDirectories } from './inspection.ts';
 import type { EnsembleSituation, Inspection, MemberFacts } from './situation.ts';
-import { inspect } from './steps.ts';
+import { inspect, obstacle } from './steps.ts';
 
 type Facts = Pick<EnsembleSituation, 'ensemble' | 'members'>;
 
@@ -70,7 +69,10 @@ export class InspectionCache {
       ? null
       : {
           atMs: performance.now(),
-          step: startAgain(messages.inspectionFailed({ problem: inspected.error.what })),
+          step: obstacle(
+            messages.inspectionFailed,
+            messages.inspectionFailedWhy({ problem: inspected.error.what, todo: inspected.error.todo }),
+          ),
         };
   }
 

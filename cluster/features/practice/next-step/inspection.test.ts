@@ -24,7 +24,12 @@ interface Scanned {
 
 /** No quorum is serving, the data folder has no backup, and every recovery can be planned. */
 async function inspect(engine: EngineName, samples: readonly Scanned[], majority: number[] | null = null) {
-  const members = samples.map((sample, index) => ({ member: index + 1, membership: 'voter', ...sample }));
+  const members = samples.map((sample, index) => ({
+    member: index + 1,
+    membership: 'voter',
+    folder: '/absent',
+    ...sample,
+  }));
   const hasData = samples.some(({ directory }) => directory !== absent);
   const plan = { id: 'plan', lostAtLeast: 0, lost: [], kept: readable, warnings: [], givenUp: [] };
   const source = {
@@ -34,8 +39,9 @@ async function inspect(engine: EngineName, samples: readonly Scanned[], majority
     ),
     recovery: {
       scan: async () => ok({ members, majority, recommended: hasData ? 1 : null }),
-      plan: async () => ok({ plan, refusals: [] }),
-      recoverServers: async () => ok({ plan: { ...plan, znodes: 1, zxid: '9', isComplete: true } }),
+      plan: async () => ok({ scan: { members }, plan, refusals: [] }),
+      recoverServers: async () =>
+        ok({ plan: { ...plan, znodes: 1, zxid: '9', missing: [], warningDetails: [] } }),
     },
   } as unknown as InspectionSource;
   const health = { ...emptyView.health, level: 'noQuorum', total: samples.length } as const;
@@ -48,7 +54,7 @@ describe('a data directory', () => {
   it.each<[string, EngineName, Scanned, string]>([
     ['readable', 'raft', { directory: readable }, 'usable'],
     ['missing', 'raft', { directory: absent }, 'unusable'],
-    ['unreadable', 'raft', { directory: { kind: 'unreadable' } }, 'unusable'],
+    ['unreadable', 'raft', { directory: { kind: 'unreadable', error: { code: 'corrupt' } } }, 'unusable'],
     ["another member's", 'raft', { directory: { ...readable, kind: 'foreign' } }, 'unusable'],
     ['impossible to replay', 'raft', { directory: { ...readable, state: null } }, 'unusable'],
     ['fenced', 'raft', { directory: { ...readable, fenced: 'diverged' } }, 'unusable'],

@@ -65,6 +65,7 @@ function sampleService(engine: EngineName = 'raft', { hidesFaults = false } = {}
     const members = state.directories.map((it, index) => ({
       member: index + 1,
       membership: 'voter',
+      folder: '/absent',
       directory: it,
     }));
     const hasMajority = state.directories.filter((it) => it === usable).length >= 2;
@@ -348,14 +349,14 @@ describe('the inspection of the data directories', () => {
     expect(state.inspections).toBe(inspections);
   });
 
-  it('is repeated five seconds after a failure', async () => {
+  it('names its obstacle if it fails, and is repeated five seconds later', async () => {
     const { state, steps } = sampleService();
     state.members[0] = stopped;
     state.directories = null;
-    expect(await steps()).toEqual(['reset']);
+    expect(await steps()).toEqual(['obstacle']);
     state.directories = [readable, readable, readable];
     vi.advanceTimersByTime(4_999);
-    expect(await steps()).toEqual(['reset']);
+    expect(await steps()).toEqual(['obstacle']);
     vi.advanceTimersByTime(1);
     expect(await steps()).toEqual(['start 1']);
   });

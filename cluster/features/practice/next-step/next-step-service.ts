@@ -1,11 +1,15 @@
 /** Collects the facts about a local ensemble, and answers what the next step of its repair is. */
 
+import { statfsSync } from 'node:fs';
 import type { EnsembleView, MemberView } from '#api/ensemble/ensemble.ts';
+import type { Outcome } from '#api/errors.ts';
 import { isEnsembleServing, membersOf } from '#api/findings/findings.ts';
 import type { Finding } from '#api/findings/health.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
-import type { NextStep } from '#api/recovery/next-step.ts';
+import type { Decision, NextStep } from '#api/recovery/next-step.ts';
 import { majorityOf } from '#base/majority.ts';
+import { ok } from '#base/result.ts';
+import { isSystemError } from '#control/jobs/file-errors.ts';
 import type { BackgroundTasks } from '#control/supervisor/background-tasks.ts';
 import type { ChangeEnvironment } from '#control/supervisor/environment.ts';
 import { isInEffect } from '#engine/fault-injection/effective-faults.ts';
@@ -14,7 +18,7 @@ import type { FaultService } from '../faults/fault-service.ts';
 import { isMisconfigured } from '../faults/zookeeper/configuration-file.ts';
 import type { MembershipService } from '../membership/membership-service.ts';
 import { memberCorrection, serverCorrection } from './corrections.ts';
-import { filesChangedAtMs, type InspectionSource, unresolvedError } from './inspection.ts';
+import { filesChangedAtMs, type InspectionSource, readDecision, unresolvedError } from './inspection.ts';
 import { InspectionCache } from './inspection-cache.ts';
 import { applicableSteps, memberSteps, patienceMs } from './rules.ts';
 import type { Component, Correction, EnsembleSituation, MemberFacts } from './situation.ts';
@@ -26,6 +30,9 @@ interface Environment extends ChangeEnvironment, InspectionSource {
   /** A drill and a rehearsal keep their faults from the operator. */
   readonly hidesFaults: boolean;
 }
+
+/** A volume with less space cannot store the largest write on every member. */
+const freeBytesMin = 4 * 1024 * 1024;
 
 /** After each of these events, the members get time to settle. */
 const changeEvents = /^(member(Started|Stopped|Killed|Crashed|Resumed)|fault|change|recovery|rebuild)/;
@@ -98,8 +105,15 @@ export class NextStepService {
     // A fault that the operator must find may be the reason why no other step works.
     if (hidesFaults && faults.open.some(isInEnvironment(ensemble))) return [];
     return applicableSteps(this.#situationOf(ensemble)).filter(
-      ({ kind }) => !hidesFaults || kind !== 'reset',
+      ({ kind }) => !hidesFaults || (kind !== 'reset' && kind !== 'obstacle'),
     );
+  }
+
+  /** A drill withholds it whenever it withholds the next step. */
+  async decision(): Outcome<Decision | null> {
+    const { view, hidesFaults } = this.#environment;
+    if (hidesFaults && this.next()?.lostWrites === undefined) return ok(null);
+    return readDecision(this.#environment, view());
   }
 
   /** The steps from which the autopilot chooses. They can reveal the fault of a drill, so no client may read them. */
@@ -121,6 +135,8 @@ export class NextStepService {
         faults.injecting.length > 0 ||
         ensembleStore.record.state !== 'created',
       components: open.flatMap((entry) => componentOf(entry, ensemble) ?? []),
+      fullVolume:
+        ensemble.health.level !== 'healthy' && isVolumeFull(ensembleStore.path) ? ensembleStore.path : null,
       quietMs: performance.now() - this.#changedAtMs,
     };
     return { ...facts, inspect: () => this.#inspections.read(facts) };
@@ -198,6 +214,17 @@ export class NextStepService {
       code === 'unsupportedSetting' ||
       findings.some(({ kind }) => configurationFindings.has(kind));
     return serverCorrection(ensembleStore, { id, state, changes, isSuspect });
+  }
+}
+
+function isVolumeFull(folder: string): boolean {
+  try {
+    const { bavail, bsize } = statfsSync(folder);
+    return bavail * bsize < freeBytesMin;
+  } catch (failure) {
+    // The inspection reports a folder that is missing or unreadable.
+    if (isSystemError(failure)) return false;
+    throw failure;
   }
 }
 

@@ -30,8 +30,6 @@ it.each([
     memberProcesses: new Map(members.map(({ member }) => [member, processOf(member)])),
     recovery: {
       scan: async () => ok({ members, majority: null, recommended: null }),
-      recoverServers: async () =>
-        ok({ plan: { id: 'plan', znodes: 1, zxid: '9', isComplete: true, warnings: [] } }),
     },
   } as unknown as Parameters<typeof startInspected>[0]);
   expect(started).toEqual(expected);

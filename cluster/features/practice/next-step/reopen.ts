@@ -2,7 +2,7 @@
 
 import { isEnsembleServing } from '#api/findings/findings.ts';
 import { type ChangeEnvironment, nextChangeOrPoll } from '#control/supervisor/environment.ts';
-import { type InspectionSource, inspectDirectories } from './inspection.ts';
+import { type DirectorySource, judgeDirectories } from './inspection.ts';
 import { mayStartOn, patienceMs } from './rules.ts';
 
 /** ZooKeeper starts on any directory. An embedded member checks its own, and exits with the reason if it is unusable. */
@@ -12,9 +12,9 @@ export function needsInspection({ ensembleStore }: ChangeEnvironment): boolean {
 
 /** Starts the servers that form a quorum. `afterElection` starts those that need a leader, once there is one. */
 export async function startInspected(
-  source: ChangeEnvironment & InspectionSource,
+  source: ChangeEnvironment & DirectorySource,
 ): Promise<{ readonly afterElection: () => Promise<void> }> {
-  const inspected = await inspectDirectories(source, source.view());
+  const inspected = await judgeDirectories(source, source.view());
   // If the directories cannot be read, no server starts, and the next step gives the error.
   const { directories, hasQuorum } = inspected.ok ? inspected.value : { directories: [], hasQuorum: false };
   const startAllowed = () => {

@@ -66,6 +66,7 @@ function situation(
     members,
     isBusy: false,
     components: [],
+    fullVolume: null,
     quietMs: 5_000,
     inspect: () => ({
       directories: new Map(directories),
@@ -89,6 +90,15 @@ describe('the next step', () => {
       'a full disk',
       situation([up, up, down], { components: [{ component: 'disk', members: [3] }] }),
       'fault repair disk 3',
+    ],
+    ['a full volume', situation([down, lost, lost], { fullVolume: '/data' }), 'obstacle'],
+    [
+      'members that nothing has helped',
+      situation(
+        [stuck, stuck, stuck].map((it) => ({ ...it, starts: 2 })),
+        { ...late, hasLeader: false },
+      ),
+      'obstacle',
     ],
     ['unread directories', situation([up, up, down], { inspect: () => null }), 'inspect'],
     ['a member that is down', situation([up, lost, down]), 'start 3'],

@@ -8,7 +8,6 @@ import type { EnsembleChange } from '#api/ensemble/changes.ts';
 import { findingImpact, findingText, isEnsembleServing } from '#api/findings/findings.ts';
 import type { Finding } from '#api/findings/health.ts';
 import type { NextStep } from '#api/recovery/next-step.ts';
-import { startAgain } from '#api/recovery/start-again.ts';
 import { majorityOf } from '#base/majority.ts';
 import { asSentence, type DisplayText, joinText } from '#i18n/message.ts';
 import { nextStepMessages as messages } from '#i18n/messages/next-step.en.ts';
@@ -32,6 +31,8 @@ const environmentRules: Readonly<Record<string, Rule>> = {
   operationRunning: ({ isBusy }) => (isBusy ? [steps.wait(messages.waitForOperation)] : []),
   suspended: resumeSuspended,
   faultyComponent: ({ components }) => combineLinks(components).map(steps.repair),
+  fullVolume: ({ fullVolume: folder }) =>
+    folder === null ? [] : [steps.obstacle(messages.freeSpace, messages.freeSpaceWhy({ folder }))],
   wrongServerSetting: ({ ensemble, members }) =>
     members.flatMap((member) =>
       ensemble.engine === 'zookeeper' && !member.correction?.hasOwnHistory ? correctionStep(member, []) : [],
@@ -108,7 +109,9 @@ export function applicableSteps(situation: EnsembleSituation): readonly NextStep
   const waits = Object.values(waitingRules).flatMap((rule) => rule(situation));
   const { ensemble, members } = situation;
   const isWhole = ensemble.health.level === 'healthy' || members.every(({ isWorking }) => isWorking);
-  return waits.length > 0 || isWhole ? waits : [inspection?.lastResort ?? startAgain(messages.resetStuck)];
+  return waits.length > 0 || isWhole
+    ? waits
+    : [inspection?.lastResort ?? steps.obstacle(messages.readLogs, messages.readLogsWhy)];
 }
 
 /**

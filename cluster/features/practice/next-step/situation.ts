@@ -14,6 +14,8 @@ export interface EnsembleSituation {
   readonly isBusy: boolean;
   /** The faulty networks, disks and clocks, and the clients and processes that must be stopped. */
   readonly components: readonly Component[];
+  /** The data folder, if the ensemble is not healthy and the volume of that folder is full. */
+  readonly fullVolume: string | null;
   /** Null until the data directories have been read in their present state, and a step if they cannot be read. */
   readonly inspect: () => Inspection | NextStep | null;
   /** The time since a process, a fault or the membership last changed, or since the outage began. */
@@ -60,7 +62,7 @@ export interface Inspection {
   readonly directories: ReadonlyMap<number, Directory>;
   /** The members that can start form a quorum that has every acknowledged write, and one of them can lead. */
   readonly hasQuorum: boolean;
-  /** A forced recovery, a rebuild or a new ensemble. Null while the ensemble serves or `hasQuorum` holds. */
+  /** A forced recovery, a rebuild, a new ensemble or an obstacle. Null while the ensemble serves or `hasQuorum` holds. */
   readonly lastResort: NextStep | null;
 }
 

@@ -28,6 +28,9 @@ export function step(
 
 export const wait = (why: DisplayText): NextStep => step('wait', { title: messages.wait, why });
 
+/** Something outside Muster prevents the repair, or Muster cannot tell what does. */
+export const obstacle = (title: DisplayText, why: DisplayText): NextStep => step('obstacle', { title, why });
+
 export const inspect = step('inspect', { title: messages.inspect, why: messages.inspectWhy });
 
 export function operate(kind: 'start' | 'resume' | 'restart', member: number, why: DisplayText): NextStep {

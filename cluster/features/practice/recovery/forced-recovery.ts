@@ -5,14 +5,15 @@
  */
 
 import type { ApiError } from '#api/errors.ts';
-import type { RecoveryOutcome, RecoveryPlan, RecoveryPreview } from '#api/recovery/recovery.ts';
-import type { PermittedRollback } from '#api/workload/workload.ts';
+import { epochZxids } from '#api/history/log-ranges.ts';
+import type { RecoveryOutcome, RecoveryPlan, RecoveryPreview, RecoveryScan } from '#api/recovery/recovery.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { deleteBootRecord } from '#control/supervisor/boot-record.ts';
 import { memberFolders } from '#control/supervisor/data-folder.ts';
 import { recordSaveFailed } from '#control/supervisor/failures.ts';
 import { waitForLeader } from '#control/supervisor/wait-for-leader.ts';
 import { recoveryErrors } from '#i18n/messages/recovery.en.ts';
+import type { KeptState } from '../client-history/histories.ts';
 import { afterForcedRecovery } from './after-recovery.ts';
 import type { RecoveryEnvironment } from './environment.ts';
 import { refusedRecovery } from './errors.ts';
@@ -39,28 +40,32 @@ export async function forceQuorumRecovery(
   const member = plan.survivor;
   event({ kind: 'recoveryStarted', level: 'warn', member, facts: { plan: id } });
   const fromMs = Date.now();
-  const outcome = await execute(environment, plan);
+  const kept = stateOfMember(previewed.value.scan, member);
+  const outcome = await execute(environment, plan, kept);
   if (outcome.ok) {
-    environment.onRollback({ ...retainedZxids(previewed.value, member), fromMs, toMs: Date.now() });
+    const retained = { zxid: String(kept.zxid), termEnds: kept.termEnds?.map(String) };
+    environment.onRollback({ ...retained, fromMs, toMs: Date.now() });
     const { archive, lost } = outcome.value;
     const facts = { archive, givenUp: lost.join(','), lostEntries: plan.lostAtLeast };
     event({ kind: 'recoveryFinished', level: 'info', member, facts });
   } else event({ kind: 'recoveryFailed', level: 'error', member, facts: { reason: outcome.error.what } });
-  return outcome;
+  return outcome.ok ? ok({ ...outcome.value, lostWrites: plan.lostWrites }) : outcome;
 }
 
 /** Describes the zxids that the member's log contains. */
-function retainedZxids(
-  { scan }: RecoveryPreview,
-  member: number,
-): Pick<PermittedRollback, 'zxid' | 'termEnds'> {
-  const directory = scan.members.find((candidate) => candidate.member === member)?.directory;
+export function stateOfMember({ members }: RecoveryScan, member: number): KeptState {
+  const directory = members.find((candidate) => candidate.member === member)?.directory;
+  if (directory?.kind === 'server') return { zxid: Number(directory.lastZxid ?? 0) };
   return directory?.kind === 'readable'
-    ? { zxid: directory.state?.zxid ?? '0', termEnds: directory.termEnds }
-    : { zxid: '0' };
+    ? { zxid: Number(directory.state?.zxid ?? 0), termEnds: directory.termEnds?.map(Number) }
+    : { zxid: 0 };
 }
 
-async function execute(environment: RecoveryEnvironment, { id, survivor }: RecoveryPlan): Outcome {
+async function execute(
+  environment: RecoveryEnvironment,
+  { id, survivor }: RecoveryPlan,
+  kept: KeptState,
+): Outcome {
   const { memberProcesses, offline, ensembleStore, changes, event } = environment;
   const emitStep = (step: string): void =>
     event({ kind: 'recoveryStep', level: 'info', member: survivor, facts: { step } });
@@ -74,6 +79,7 @@ async function execute(environment: RecoveryEnvironment, { id, survivor }: Recov
     await Promise.all(stopped.map((member) => member.start()));
     return written;
   }
+  environment.losses.installed(kept, written.value.term * epochZxids);
   emitStep('written');
   // Reset the boot count, because the plan accepted this directory even if it is an older copy.
   deleteBootRecord(memberFolders(ensembleStore.path, survivor).bootFile);

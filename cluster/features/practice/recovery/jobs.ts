@@ -78,6 +78,7 @@ export const recoveryJobs = defineJobs({
       servers: z.array(replacedServer),
       survivor: member.nullable(),
       backup: z.string().nullable(),
+      discardSurvivor: rebuildSource.shape.discardSurvivor,
       epochSeen: z.number(),
       seenZxid: z.number(),
       plan: z.string().nullable(),

@@ -1,12 +1,15 @@
-/** Rebuilds the ensemble from a backup after all data directories are lost. */
+/** Rebuilds the ensemble from a backup after its quorum is lost for good. */
 
 import type { MemberView } from '#api/ensemble/ensemble.ts';
 import type { ApiError } from '#api/errors.ts';
+import { epochZxids } from '#api/history/log-ranges.ts';
 import type { RebuildSource, RebuildSummary } from '#api/recovery/recovery.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { nextChangeOrPoll } from '#control/supervisor/environment.ts';
 import { recordSaveFailed } from '#control/supervisor/failures.ts';
 import { waitForLeader } from '#control/supervisor/wait-for-leader.ts';
+import { stateOfFile } from '../backups/kept-state.ts';
+import type { KeptState } from '../client-history/histories.ts';
 import type { RecoveryEnvironment } from './environment.ts';
 import { rebuildPlanChanged, refusedRecovery } from './errors.ts';
 import { finishRebuild } from './install-rebuild.ts';
@@ -19,7 +22,7 @@ const joinTimeoutMs = 15_000;
 
 type Outcome = Promise<Result<RebuildSummary, ApiError>>;
 
-export interface RebuildInput extends Pick<RebuildSource, 'epoch'> {
+export interface RebuildInput extends Pick<RebuildSource, 'epoch' | 'discardSurvivor'> {
   readonly file: string;
 }
 
@@ -29,7 +32,7 @@ interface PlannedRebuild extends RebuildInput {
 
 export async function rebuildEnsemble(environment: RecoveryEnvironment, request: PlannedRebuild): Outcome {
   // Validate the plan before stopping any member.
-  const preview = await prepareRebuild(environment, { ...request, plan: null });
+  const preview = await previewRebuild(environment, request);
   if (!preview.ok) return preview;
   if (preview.value.plan !== request.plan) return fail(refusedRecovery(rebuildPlanChanged(request.plan)));
   const { event } = environment;
@@ -39,7 +42,8 @@ export async function rebuildEnsemble(environment: RecoveryEnvironment, request:
     member: null,
     facts: { zxid: preview.value.zxid },
   });
-  const outcome = await execute(environment, request);
+  const kept = await stateOfFile(request.file, preview.value.zxid, environment.ensembleStore);
+  const outcome = await execute(environment, request, kept);
   if (outcome.ok) {
     const { zxid, znodes, term } = outcome.value;
     event({
@@ -52,10 +56,10 @@ export async function rebuildEnsemble(environment: RecoveryEnvironment, request:
     const facts = { reason: outcome.error.what };
     event({ kind: 'rebuildFailed', level: 'error', member: null, facts });
   }
-  return outcome;
+  return outcome.ok ? ok({ ...outcome.value, lostWrites: preview.value.lostWrites }) : outcome;
 }
 
-async function execute(environment: RecoveryEnvironment, request: PlannedRebuild): Outcome {
+async function execute(environment: RecoveryEnvironment, request: PlannedRebuild, kept: KeptState): Outcome {
   const { memberProcesses, ensembleStore, changes } = environment;
   const stopped = memberProcesses.members.filter(({ isDown }) => !isDown);
   const rebuilt = await memberProcesses.whileAllDown(async () => {
@@ -70,6 +74,7 @@ async function execute(environment: RecoveryEnvironment, request: PlannedRebuild
     await Promise.all(stopped.map((member) => member.start()));
     return rebuilt;
   }
+  environment.losses.installed(kept, request.epoch === 'new' ? rebuilt.value.term * epochZxids : null);
   changes.forget();
   // Like a replacement, a rebuilt member has a new identity and starts with the configuration for it.
   memberProcesses.clearMisconfigurations();
@@ -93,8 +98,15 @@ export async function waitForMembers(environment: RecoveryEnvironment): Promise<
   }
 }
 
+export async function previewRebuild(environment: RecoveryEnvironment, request: RebuildInput): Outcome {
+  const planned = await prepareRebuild(environment, { ...request, plan: null });
+  if (!planned.ok) return planned;
+  const kept = await stateOfFile(request.file, planned.value.zxid, environment.ensembleStore);
+  return ok({ ...planned.value, lostWrites: environment.losses.preview(kept) });
+}
+
 /** With a null `plan`, this only previews and members may be running. */
-export function prepareRebuild(
+function prepareRebuild(
   { offline, ensembleStore, view }: RecoveryEnvironment,
   request: RebuildInput & { readonly plan: string | null },
 ): Outcome {

@@ -23,9 +23,9 @@ import { changeRunning } from '../membership/refusals.ts';
 import { listArchive, pruneArchive } from './archive.ts';
 import type { RecoveryEnvironment } from './environment.ts';
 import { alreadyRecovering, epochReuse, onlyInDrills } from './errors.ts';
-import { forceQuorumRecovery } from './forced-recovery.ts';
+import { forceQuorumRecovery, stateOfMember } from './forced-recovery.ts';
 import { recoveryJobs } from './jobs.ts';
-import { prepareRebuild, type RebuildInput, rebuildEnsemble } from './rebuild.ts';
+import { previewRebuild, type RebuildInput, rebuildEnsemble } from './rebuild.ts';
 import { rebuildServers, recoverServers } from './server-recovery.ts';
 
 /** Planning rebuilds every member's store, which takes seconds per million znodes. */
@@ -84,7 +84,7 @@ export class RecoveryService {
   /** Previews a rebuild from a backup. */
   async planRebuild(request: RebuildSource): Promise<Result<RebuildSummary, ApiError>> {
     const source = this.#resolveRebuildInput(request);
-    const preview = this.#hasServerFiles ? rebuildServers : prepareRebuild;
+    const preview = this.#hasServerFiles ? rebuildServers : previewRebuild;
     return source.ok ? preview(this.#environment, { ...source.value, plan: null }) : source;
   }
 
@@ -140,23 +140,29 @@ export class RecoveryService {
     return result;
   }
 
-  #resolveRebuildInput({ backup, epoch }: RebuildSource): Result<RebuildInput, ApiError> {
+  #resolveRebuildInput({ backup, epoch, discardSurvivor }: RebuildSource): Result<RebuildInput, ApiError> {
     const { ensembleStore, drill } = this.#environment;
     if (epoch === 'kept' && (this.#hasServerFiles || drill?.safeguards.epochBump !== 'off'))
       return fail(epochReuse());
     const file = new BackupStore(ensembleStore.path).find(backup);
-    return file === null ? fail(backupErrors.notFound({ backup })) : ok({ file, epoch });
+    return file === null ? fail(backupErrors.notFound({ backup })) : ok({ file, epoch, discardSurvivor });
   }
 
-  #plan(
+  async #plan(
     survivor: JobInput<typeof recoveryJobs.planRecovery>['survivor'],
   ): Promise<Result<RecoveryPreview, ApiError>> {
-    const { offline, ensembleStore } = this.#environment;
-    return offline.run(
+    const { offline, ensembleStore, losses } = this.#environment;
+    const preview = await offline.run(
       recoveryJobs.planRecovery,
       { dataFolder: ensembleStore.path, survivor },
       { timeoutMs: planTimeoutMs },
     );
+    if (!preview.ok || preview.value.plan === null) return preview;
+    const { scan, plan } = preview.value;
+    return ok({
+      ...preview.value,
+      plan: { ...plan, lostWrites: losses.preview(stateOfMember(scan, plan.survivor)) },
+    });
   }
 
   async #runExclusive<Value>(

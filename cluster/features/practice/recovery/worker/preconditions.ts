@@ -1,6 +1,6 @@
 /** Safety checks for forced quorum recovery and for rebuilding from a backup. */
 
-import type { RecoveryRefusal as Refusal } from '#api/recovery/recovery.ts';
+import type { RebuildSource, RecoveryRefusal as Refusal } from '#api/recovery/recovery.ts';
 import { majorityOf } from '#base/majority.ts';
 import { isVoter, type Membership, wasRemoved } from '#base/membership.ts';
 import type { Inspection } from '#engine/wal/offline/inspect.ts';
@@ -22,13 +22,18 @@ export function checkRecovery(survivor: number, scan: FolderScan): readonly Refu
   return running;
 }
 
-/** Rejects a rebuild while any data directory is usable, because it has writes that a backup lacks. */
-export function checkRebuild(scan: FolderScan): readonly Refusal[] {
+/** A usable data directory can have writes that a backup lacks, so a rebuild discards it only on request. */
+export function checkRebuild(
+  scan: FolderScan,
+  { discardSurvivor }: Pick<RebuildSource, 'discardSurvivor'> = {},
+): readonly Refusal[] {
   const running = scan.isSupervised ? [] : scan.running.map(stillRunning);
   const quorum = startableQuorum(scan);
   const best = recommendedSurvivor(scan);
   if (quorum !== null) return [...running, quorumAvailable(quorum)];
-  return best === null ? running : [...running, recoveryErrors.survivorExists({ survivor: best })];
+  return best === null || discardSurvivor
+    ? running
+    : [...running, recoveryErrors.survivorExists({ survivor: best })];
 }
 
 /** The most up-to-date readable member. Ties go to an undamaged directory. */

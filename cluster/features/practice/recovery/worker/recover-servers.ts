@@ -1,6 +1,8 @@
 /** Job that recovers the servers of the ZooKeeper engine from their own files, or rebuilds them from a backup. */
+
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { majorityOf } from '#base/majority.ts';
 import { fail, ok } from '#base/result.ts';
 import type { JobInput, JobOutcome } from '#control/jobs/jobs.ts';
 import { catchFileErrors } from '#control/jobs/unusable-file.ts';
@@ -19,11 +21,14 @@ export function recoverServersJob(
   const { servers, backup, survivor, seenZxid } = input;
   const temporaryFolder = join(input.dataFolder, 'jobs', `extracted-${process.pid}`);
   return catchFileErrors(async () => {
+    const readable: number[] = [];
     for (const server of backup === null ? [] : servers) {
       const directory = await scanServer(server, { id: server.id });
-      if (directory.kind === 'server' && Number(directory.state?.zxid ?? 0) > 0)
-        return fail(copiesErrors.stillReadable({ member: server.id }));
+      if (directory.kind === 'server' && Number(directory.state?.zxid ?? 0) > 0) readable.push(server.id);
     }
+    const [member] = readable;
+    const mayDiscard = input.discardSurvivor === true && readable.length < majorityOf(servers.length);
+    if (member !== undefined && !mayDiscard) return fail(copiesErrors.stillReadable({ member }));
     const scan =
       backup === null
         ? await scanCopies(

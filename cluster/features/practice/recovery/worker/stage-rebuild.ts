@@ -36,7 +36,7 @@ const entriesPerWrite = 100;
 /** Higher epochs from imported data are not carried over, because terms have only 21 bits. */
 const epochMax = 2 ** 20;
 
-export interface RebuildOptions extends Pick<RebuildSource, 'epoch'> {
+export interface RebuildOptions extends Pick<RebuildSource, 'epoch' | 'discardSurvivor'> {
   /** The data folder. */
   readonly path: string;
   readonly scan: FolderScan;
@@ -55,7 +55,7 @@ export async function stageRebuild(
   options: RebuildOptions,
 ): Promise<Result<RebuildSummary, Refusal>> {
   const { path, scan, epoch } = options;
-  const [refusal] = checkRebuild(scan);
+  const [refusal] = checkRebuild(scan, options);
   if (refusal !== undefined) return fail(refusal);
   const tree = await openFile(file);
   if (tree.exportRoot !== null) return fail(recoveryErrors.subtreeOnly({ file }));
@@ -88,12 +88,12 @@ export async function stageRebuild(
 
 /** A term above any that clients may have seen, with a margin for unrecorded elections. */
 function termForNewEpoch(tree: LoadedTree, { scan: { record, members }, termSeen }: RebuildOptions): Term {
-  const mismatchedTerms = members.map(({ finding }) =>
-    finding.kind === 'foreign' ? latestTermOf(finding.inspection) : 0,
+  const storedTerms = members.map(({ finding }) =>
+    finding.kind === 'foreign' || finding.kind === 'readable' ? latestTermOf(finding.inspection) : 0,
   );
   const epoch = epochOf(tree);
   return term(
-    Math.max(epoch > epochMax ? 0 : epoch, record.recoveredTerm, termSeen, ...mismatchedTerms) +
+    Math.max(epoch > epochMax ? 0 : epoch, record.recoveredTerm, termSeen, ...storedTerms) +
       termMarginOf(record),
   );
 }
