@@ -5,6 +5,7 @@ import { en as connect } from './messages/connect.en.ts';
 import { en as connections } from './messages/connections.en.ts';
 import { en as copies } from './messages/copies.en.ts';
 import { en as course } from './messages/course.en.ts';
+import { en as decision } from './messages/decision.en.ts';
 import { en as diagnose } from './messages/diagnose.en.ts';
 import { en as drillPanel } from './messages/drill-panel.en.ts';
 import { en as drills } from './messages/drills.en.ts';
@@ -46,6 +47,7 @@ export const en = {
   ...connections,
   ...copies,
   ...course,
+  ...decision,
   ...incident,
   ...recoverySteps,
   ...remoteTree,

@@ -5,6 +5,7 @@ import { zh as connect } from './messages/connect.zh.ts';
 import { zh as connections } from './messages/connections.zh.ts';
 import { zh as copies } from './messages/copies.zh.ts';
 import { zh as course } from './messages/course.zh.ts';
+import { zh as decision } from './messages/decision.zh.ts';
 import { zh as diagnose } from './messages/diagnose.zh.ts';
 import { zh as drillPanel } from './messages/drill-panel.zh.ts';
 import { zh as drills } from './messages/drills.zh.ts';
@@ -46,6 +47,7 @@ export const zh = {
   ...connections,
   ...copies,
   ...course,
+  ...decision,
   ...incident,
   ...recoverySteps,
   ...remoteTree,

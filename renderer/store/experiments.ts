@@ -10,8 +10,8 @@ interface Experiment {
   readonly title: LabelKey;
   readonly question: LabelKey;
   readonly watch: LabelKey;
-  /** Null if the server starts the clients of the experiment and injects its fault. */
-  readonly fault: Fault | null;
+  /** A command stands for an experiment whose clients the server starts, and whose faults it injects. */
+  readonly fault: Fault | 'experiment.loseDisks' | 'experiment.cutLockHolder';
   /** Selects the targets from the voters. The followers come first, and the leader is the last. */
   readonly targets: (voters: readonly number[]) => readonly number[];
   readonly needsPeers?: true;
@@ -20,7 +20,17 @@ interface Experiment {
 const leader = (voters: readonly number[]) => voters.slice(-1);
 const follower = (voters: readonly number[]) => voters.slice(0, 1);
 
+const loseDisks = {
+  question: 'experiment.loseDisks.question',
+  watch: 'experiment.loseDisks.watch',
+  fault: 'experiment.loseDisks',
+  targets: () => [],
+  needsPeers: true,
+} as const;
+
 export const experiments: Readonly<Record<ExperimentName, Experiment>> = {
+  loseTwoDisks: { ...loseDisks, title: 'experiment.loseTwoDisks' },
+  loseMostDisks: { ...loseDisks, title: 'experiment.loseMostDisks' },
   killLeader: {
     title: 'experiment.killLeader',
     question: 'experiment.killLeader.question',
@@ -63,15 +73,16 @@ export const experiments: Readonly<Record<ExperimentName, Experiment>> = {
     title: 'experiment.cutLockHolder',
     question: 'experiment.cutLockHolder.question',
     watch: 'experiment.cutLockHolder.watch',
-    fault: null,
+    fault: 'experiment.cutLockHolder',
     targets: () => [],
   },
 };
 
 /** Muster cannot slow the disk of a ZooKeeper server, so it slows that server's links instead. */
-export function offeredExperiments({ engine }: EnsembleView): readonly ExperimentName[] {
+export function offeredExperiments({ engine, health }: EnsembleView): readonly ExperimentName[] {
   const canSlowDisk = kindUnavailableReason(engine, 'slowDisk') === null;
   return [
+    health.total > 3 ? 'loseMostDisks' : 'loseTwoDisks',
     'killLeader',
     'isolateLeader',
     'loseQuorum',

@@ -15,6 +15,8 @@ export const toolTabs = ['client', 'words', 'examples'] as const;
 export type TerminalTab = number | (typeof toolTabs)[number];
 
 export type ExperimentName =
+  | 'loseTwoDisks'
+  | 'loseMostDisks'
   | 'killLeader'
   | 'isolateLeader'
   | 'loseQuorum'
@@ -50,6 +52,8 @@ export interface FrameState {
   readonly experiment: ExperimentRun | null;
   /** The workload that the user has chosen for the experiments. */
   readonly traffic: WorkloadProfile | null;
+  /** The choices after a permanent quorum loss are shown. They stay while the next step changes. */
+  readonly isDeciding: boolean;
   readonly runbook: RunbookLocation | null;
   /** A member operation that is waiting for confirmation. */
   readonly pendingOperation: { readonly operation: MemberOperation; readonly member: number } | null;
@@ -72,6 +76,7 @@ export const initialFrame: FrameState = {
   pendingInput: null,
   experiment: null,
   traffic: null,
+  isDeciding: false,
   runbook: null,
   pendingOperation: null,
   help: null,

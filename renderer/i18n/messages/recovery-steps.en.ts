@@ -80,23 +80,17 @@ export const en = {
   },
   'recovery.plan.lostAtLeastWhy':
     'According to their last reports, other members had committed entries that the survivor lacks.',
-  'recovery.plan.cannotList':
-    'The lost writes cannot be listed, because no readable data directory has them. Ask the applications to check their latest writes.',
   'recovery.plan.kept': 'Kept',
   'recovery.plan.keptUpTo': 'all entries up to index {index} (term {term})',
   'recovery.plan.knownCommitted': 'Of those, known to be committed',
   'recovery.plan.notKnown': 'unknown: no snapshot or commit report covers this log',
   'recovery.plan.upTo': 'up to index {index}',
-  'recovery.plan.unknownLosses': 'Unknown losses',
-  'recovery.plan.unknownLossesDetail':
-    'entries stored only on members {members} are lost and cannot be listed',
   'recovery.plan.removed': 'Members removed',
   'recovery.plan.committed': 'Entries {from} to {to} will be treated as committed',
   'recovery.plan.committedWhy':
     'These entries are not known to have reached a quorum. Clients may have received an error or no response.',
   'recovery.plan.lost': 'Entries {from} to {to} exist only on member {holder} and will be lost',
   'recovery.plan.lostWhy': 'These writes may have been acknowledged to clients.',
-  'recovery.plan.noKnownLoss': 'No readable data directory has entries that the survivor lacks.',
   'recovery.plan.more': 'and {count} more',
   'recovery.plan.incomplete':
     'The survivor lost log entries that it had acknowledged and could not recover them.',

@@ -8,6 +8,9 @@ const ShortcutsSheet = lazy(async () => ({
   default: (await import('./shortcuts-sheet.tsx')).ShortcutsSheet,
 }));
 const HelpDialog = lazy(async () => ({ default: (await import('./help-dialog.tsx')).HelpDialog }));
+const DecisionDialog = lazy(async () => ({
+  default: (await import('./decision-dialog.tsx')).DecisionDialog,
+}));
 const Tour = lazy(async () => ({ default: (await import('./tour.tsx')).Tour }));
 const ConfirmWrites = lazy(async () => ({
   default: (await import('../clusters-screen/connections/confirm-writes.tsx')).ConfirmWrites,
@@ -24,6 +27,8 @@ export function LazyOverlays() {
   const isTouring = useSelect((state) => state.frame.tour !== null);
   const isPaletteOpen = useSelect((state) => state.frame.palette);
   const hasPendingWrites = useSelect((state) => state.pendingWrites.length > 0);
+  const isDeciding = useSelect((state) => state.frame.isDeciding);
+  const endDecision = () => dispatch({ kind: 'frame.changed', change: { isDeciding: false } });
   const Palette = usePalette();
   return (
     <>
@@ -40,6 +45,11 @@ export function LazyOverlays() {
       {help !== null && (
         <DialogBoundary onClose={() => dispatch({ kind: 'frame.changed', change: { help: null } })}>
           <HelpDialog search={help} />
+        </DialogBoundary>
+      )}
+      {isDeciding && (
+        <DialogBoundary onClose={endDecision}>
+          <DecisionDialog onClose={endDecision} />
         </DialogBoundary>
       )}
       {hasPendingWrites && (

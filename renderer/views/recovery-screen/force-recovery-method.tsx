@@ -168,13 +168,13 @@ function survivorStep(props: {
   };
 }
 
+/** The preparatory steps are left out, because the operator may have skipped them. */
 function AfterForce({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
   const run = lastRecovery(useSelect((state) => state.eventList.events));
   const applied = !isInProgress(run);
   const after = usePostRecoverySteps(ensemble, { isRecovered: applied, recoveryId: `force ${run.atMs}` });
   const steps: readonly MethodStep[] = [
-    ...titles.slice(0, -1).map(([title, why, by]): MethodStep => ({ title, why, by, state: 'done' })),
     {
       title: 'recovery.force.apply',
       why: 'recovery.force.applyWhy',

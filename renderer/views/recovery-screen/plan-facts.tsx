@@ -8,13 +8,15 @@ import { routeHash } from '#renderer/store/route.ts';
 import { FactList } from '#renderer/ui/fact-list.tsx';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
 import { operationLabels } from '../logs-screen/raft-log/operation-labels.ts';
+import { LostWritesList } from '../shared/lost-writes/lost-writes-list.tsx';
 import { useFormats } from '../shared/text/use-formats.ts';
 
 export function PlanFacts(props: { readonly plan: RecoveryPlan; readonly scan: RecoveryScan }) {
   const t = useTranslate();
   const { count } = useFormats();
   const { plan, scan } = props;
-  const { kept, committed, lost, unseen } = plan;
+  const { kept, committed, lost, lostWrites } = plan;
+  const isListComplete = lostWrites?.doubt === null;
   const facts = [
     {
       name: t('recovery.plan.kept'),
@@ -27,18 +29,12 @@ export function PlanFacts(props: { readonly plan: RecoveryPlan; readonly scan: R
           ? t('recovery.plan.notKnown')
           : t('recovery.plan.upTo', { index: count(kept.committedAtLeast) }),
     },
-    {
-      name: t('recovery.plan.unknownLosses'),
-      value:
-        unseen.length === 0
-          ? t('common.none')
-          : t('recovery.plan.unknownLossesDetail', { members: unseen.join(', ') }),
-    },
     { name: t('recovery.plan.removed'), value: plan.givenUp.join(', ') || t('common.none') },
   ];
   return (
     <div className="flex flex-col gap-3">
-      {plan.lostAtLeast > 0 && (
+      {lostWrites !== undefined && <LostWritesList loss={lostWrites} />}
+      {plan.lostAtLeast > 0 && !isListComplete && (
         <p>
           <strong className="font-medium text-bad">
             {t('recovery.plan.lostAtLeast', { count: plan.lostAtLeast })}
@@ -57,26 +53,20 @@ export function PlanFacts(props: { readonly plan: RecoveryPlan; readonly scan: R
           member={plan.survivor}
         />
       )}
-      {lost.length === 0 ? (
-        <p className="text-ink-2">
-          {t(plan.lostAtLeast > 0 ? 'recovery.plan.cannotList' : 'recovery.plan.noKnownLoss')}
-        </p>
-      ) : (
-        lost.map((range) => (
-          <Entries
-            key={range.holder}
-            title={t('recovery.plan.lost', {
-              holder: range.holder.replace(/^member /, ''),
-              from: count(range.from),
-              to: count(range.to),
-            })}
-            why={t('recovery.plan.lostWhy')}
-            entries={range.entries}
-            total={range.to - range.from + 1}
-            member={null}
-          />
-        ))
-      )}
+      {lost.map((range) => (
+        <Entries
+          key={range.holder}
+          title={t('recovery.plan.lost', {
+            holder: range.holder.replace(/^member /, ''),
+            from: count(range.from),
+            to: count(range.to),
+          })}
+          why={t('recovery.plan.lostWhy')}
+          entries={range.entries}
+          total={range.to - range.from + 1}
+          member={null}
+        />
+      ))}
     </div>
   );
 }

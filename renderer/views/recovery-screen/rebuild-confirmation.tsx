@@ -9,6 +9,7 @@ import { FactList } from '#renderer/ui/fact-list.tsx';
 import { useCommand } from '../shared/commands/use-command.ts';
 import { useFreshQuery } from '../shared/commands/use-fresh-query.ts';
 import { useOperations } from '../shared/context/operations-context.tsx';
+import { LostWritesList } from '../shared/lost-writes/lost-writes-list.tsx';
 import { FailureText } from '../shared/text/failure-text.tsx';
 import { useFormats } from '../shared/text/use-formats.ts';
 
@@ -25,7 +26,8 @@ export function RebuildConfirmation(props: { readonly backup: string; readonly i
   if (query.kind === 'failed') return <FailureText failure={query.failure} />;
   if (plan === null) return <p className="text-ink-3">{t('recovery.planning')}</p>;
   return (
-    <div className="flex max-w-md flex-col gap-3">
+    <div className="flex max-w-2xl flex-col gap-3">
+      {plan.lostWrites !== undefined && <LostWritesList loss={plan.lostWrites} />}
       <FactList
         facts={[
           {

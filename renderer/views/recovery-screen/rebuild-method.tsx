@@ -122,7 +122,6 @@ function AfterRebuild({ ensemble }: { readonly ensemble: EnsembleView }) {
   const isRecovered = !isInProgress(run);
   const after = usePostRecoverySteps(ensemble, { isRecovered, recoveryId: `rebuild ${run.atMs}` });
   const steps: readonly MethodStep[] = [
-    ...titles.slice(0, -1).map(([title, why, by]): MethodStep => ({ title, why, by, state: 'done' })),
     {
       title: 'recovery.rebuild.apply',
       why: 'recovery.rebuild.applyWhy',

@@ -17,6 +17,7 @@ import { FailureText } from '../../shared/text/failure-text.tsx';
 import type { FailureTimeline } from '../../shared/timeline/use-timeline.ts';
 import { CourseLink } from './course-link.tsx';
 import { Introduction, isIntroduction } from './introduction.tsx';
+import { LostWritesButton } from './lost-writes-button.tsx';
 import { DismissButton, Neighbours, UndismissedLosses } from './other-failures.tsx';
 import { RepairSection } from './repair-section.tsx';
 import { StepThroughButton } from './step-through-button.tsx';
@@ -51,6 +52,7 @@ export function OutcomePanel(props: {
       <AccountLinks>
         {shown !== undefined && (
           <>
+            {Boolean(shown.account.summary.writesLost.count) && <LostWritesButton failure={shown.id} />}
             <Button aria-expanded={isDetailed} onClick={() => setDetailed(isDetailed ? null : shown.id)}>
               {t('account.details')}
             </Button>

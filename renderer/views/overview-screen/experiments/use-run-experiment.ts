@@ -16,8 +16,7 @@ export function useRunExperiment(): (name: ExperimentName) => Promise<void> {
       dispatch({ kind: 'frame.changed', change: { experiment: { name, startedAtMs, stage } } });
     report({ kind: 'starting' });
     const { fault } = experiments[name];
-    // An experiment without a fault has clients of its own.
-    const failure = fault === null ? null : await startTraffic();
+    const failure = typeof fault === 'string' ? null : await startTraffic();
     if (failure !== null) return report({ kind: 'failed', failure });
     // The ensemble may have changed while the traffic started.
     const ensemble = await sendCommand('ensemble.read', {});
@@ -25,8 +24,8 @@ export function useRunExperiment(): (name: ExperimentName) => Promise<void> {
     if (experimentObstacle(name, ensemble.value) !== null) return report({ kind: 'cancelled' });
     const target = experimentTargets(name, ensemble.value).join();
     const injected =
-      fault === null
-        ? await sendCommand('experiment.cutLockHolder', {})
+      typeof fault === 'string'
+        ? await sendCommand(fault, {})
         : await sendCommand('fault.inject', {
             fault,
             target,

@@ -12,6 +12,7 @@ import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { ConfirmPhrase } from '#renderer/ui/confirm-phrase.tsx';
 import { useCommand } from '../../shared/commands/use-command.ts';
+import { LostWritesList } from '../../shared/lost-writes/lost-writes-list.tsx';
 import { FailureText } from '../../shared/text/failure-text.tsx';
 import { ServerText } from '../../shared/text/server-text.tsx';
 
@@ -46,7 +47,8 @@ export function RestoreConfirm(props: {
 
   const phrase = isFullRestore ? (ensemble?.name ?? '') : request.path;
   return (
-    <div className="flex max-w-md flex-col items-start gap-2">
+    <div className="flex max-w-2xl flex-col items-start gap-2">
+      {plan.lostWrites !== undefined && <LostWritesList loss={plan.lostWrites} />}
       {plan.unreadable !== undefined && (
         <p className="break-words text-warn">
           {t('restore.currentUnreadable')} <ServerText text={plan.unreadable} />

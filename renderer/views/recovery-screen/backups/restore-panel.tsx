@@ -15,6 +15,7 @@ import { Panel } from '#renderer/ui/panel.tsx';
 import { Segmented } from '#renderer/ui/segmented.tsx';
 import { useFreshQuery } from '../../shared/commands/use-fresh-query.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
+import { LostWritesList } from '../../shared/lost-writes/lost-writes-list.tsx';
 import { FailureText } from '../../shared/text/failure-text.tsx';
 import { useFormats } from '../../shared/text/use-formats.ts';
 import { DifferenceCounts, DifferenceView } from './difference-view.tsx';
@@ -187,6 +188,7 @@ function RestoreResult({ outcome, path }: { readonly outcome: RestoreOutcome; re
         {t('restore.done')}
       </p>
       <DifferenceCounts difference={difference} />
+      {outcome.lostWrites !== undefined && <LostWritesList loss={outcome.lostWrites} isDone />}
       <p>
         <a href={routeHash({ screen: 'znodes', path })} className={link}>
           {t('restore.view', { path })}

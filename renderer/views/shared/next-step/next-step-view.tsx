@@ -6,7 +6,7 @@ import { selectNow } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { ServerText } from '../text/server-text.tsx';
 import { useFormats } from '../text/use-formats.ts';
-import { Spinner, StepButton, StepCommands, useTakeStep } from './step-button.tsx';
+import { StepButton, StepCommands, StepIcon, useTakeStep } from './step-button.tsx';
 
 export function NextStepView({ step: offered }: { readonly step: NextStep }) {
   const t = useTranslate();
@@ -21,7 +21,7 @@ export function NextStepView({ step: offered }: { readonly step: NextStep }) {
           <StepButton step={step} taking={taking} tone="primary" />
         ) : (
           <p className="flex h-7 items-center gap-1.5 text-ink-2">
-            <Spinner />
+            <StepIcon step={step} />
             {localize(step.title)}
             <Countdown toMs={step.dueAtMs ?? null} />
           </p>

@@ -1,5 +1,5 @@
 /** The button that takes a step. A step that can lose data first shows its preview. */
-import { LoaderCircle } from 'lucide-react';
+import { LoaderCircle, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import type { CommandName } from '#api/commands.ts';
 import type { NextStep } from '#api/recovery/next-step.ts';
@@ -19,7 +19,8 @@ export function useTakeStep() {
   const { sendCommand, read, dispatch } = useOperations();
   const [state, setState] = useState<CommandState<null>>({ kind: 'idle' });
   const [held, hold] = useState<NextStep | null>(null);
-  async function take(step: NextStep): Promise<void> {
+  /** Resolves with whether the step has succeeded. */
+  async function take(step: NextStep): Promise<boolean> {
     hold(step);
     setState({ kind: 'running' });
     let ended: CommandState<null> = { kind: 'idle' };
@@ -34,6 +35,7 @@ export function useTakeStep() {
     await read('recovery.next', {});
     setState(ended);
     hold(null);
+    return ended.kind === 'idle';
   }
   return { state, held, hold, take };
 }
@@ -51,8 +53,16 @@ export function StepButton(props: {
   const { step, taking } = props;
   const { state, held, hold, take } = taking;
   const isRunning = state.kind === 'running';
+  const { dispatch } = useOperations();
   const title = localize(step.title);
   const needsConfirmation = step.preview.length > 0;
+  const isDecision = step.kind === 'recover' || step.kind === 'rebuild';
+  const label = isDecision ? t('decision.open') : `${title}${needsConfirmation ? '…' : ''}`;
+  const press = () => {
+    if (isDecision) dispatch({ kind: 'frame.changed', change: { isDeciding: true } });
+    else if (needsConfirmation) hold(step);
+    else void take(step);
+  };
   return (
     <>
       <Button
@@ -61,14 +71,13 @@ export function StepButton(props: {
         disabled={!live || isRunning}
         className={props.isInTopBar ? 'min-w-0 shrink!' : 'h-auto! min-h-7 text-left whitespace-normal!'}
         icon={isRunning && <Spinner />}
-        onClick={() => (needsConfirmation ? hold(step) : void take(step))}
+        onClick={press}
       >
         <span
           className={props.isInTopBar ? 'truncate' : undefined}
-          title={props.isInTopBar ? title : undefined}
+          title={props.isInTopBar ? label : undefined}
         >
-          {title}
-          {needsConfirmation && '…'}
+          {label}
         </span>
       </Button>
       <CommandError
@@ -104,7 +113,13 @@ export function StepButton(props: {
   );
 }
 
-export function Spinner() {
+/** The icon of a step that has no button. */
+export function StepIcon({ step }: { readonly step: NextStep }) {
+  if (step.kind !== 'obstacle') return <Spinner />;
+  return <TriangleAlert size="0.875rem" aria-hidden className="shrink-0 text-warn" />;
+}
+
+function Spinner() {
   return <LoaderCircle size="0.875rem" aria-hidden className="shrink-0 animate-[turn_1s_linear_infinite]" />;
 }
 

@@ -3,7 +3,7 @@
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { LossLink } from './loss-link.tsx';
-import { Spinner, StepButton, useTakeStep } from './step-button.tsx';
+import { StepButton, StepIcon, useTakeStep } from './step-button.tsx';
 import { useNextStep } from './use-next-step.ts';
 
 export function TopBarStep() {
@@ -24,7 +24,7 @@ export function TopBarStep() {
         <StepButton step={step} taking={taking} tone="primary" isInTopBar />
       ) : (
         <>
-          <Spinner />
+          <StepIcon step={step} />
           <span className="truncate">{localize(step.title)}</span>
         </>
       )}
