@@ -169,6 +169,11 @@ const commonFields = z.strictObject({
   lesson: localText
     .optional()
     .describe('What the drill teaches. It may name the cause, so it is shown only after a run.'),
+  keywords: localText
+    .optional()
+    .describe(
+      'Further words by which a search in the console finds the drill. They are not shown, so they may name the cause.',
+    ),
   level: z.number().int().min(1).max(5).default(1).describe('Difficulty, from 1 to 5.'),
   mode: z
     .enum(['automatic', 'manual'])
@@ -190,7 +195,7 @@ const commonFields = z.strictObject({
   tutorial: z.boolean().default(false).describe('Shows the next step throughout a guided run.'),
   walkthrough: z
     .array(walkthroughStep)
-    .max(12)
+    .max(16)
     .default([])
     .describe('Steps that a guided run shows beside the terminal.'),
   decision: decision.optional().describe('Replaces the diagnosis in a guided run.'),

@@ -172,7 +172,8 @@ export const drillCommands = {
     output: z.null(),
   },
   'drill.finish': {
-    description: 'Gives up: ends the run as failed, with a score and a debrief.',
+    description:
+      'Gives up: ends the run with a score and a debrief. It fails, unless the ensemble has recovered and completes its hold period.',
     access: 'write',
     drill: { isScored: false },
     ...noInputOrOutput,

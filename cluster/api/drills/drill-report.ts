@@ -20,7 +20,7 @@ import {
 
 /** Scores of different formulas are not comparable. */
 const formula = z.number();
-export const currentFormula = 7;
+export const currentFormula = 8;
 
 export const scorePart = z.object({
   /** `penalties` is present only if there are any, and its points are negative. */

@@ -128,6 +128,8 @@ export const drillSummary = practiceStats.extend({
   title: localText,
   /** What the drill teaches. It may name the cause, so it is absent until the drill has been played. */
   lesson: localText.optional(),
+  /** For a search only, because they may name the cause. */
+  keywords: localText.optional(),
   /** From the time that an experienced operator needs to recover, to the time limit. */
   duration: z.object({ parMs: z.number(), limitMs: z.number() }).optional(),
   level: z.number(),

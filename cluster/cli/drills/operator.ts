@@ -104,8 +104,8 @@ function addSimpleCommands(drill: Command): void {
     ['declare', 'declare an incident; records the time to detection', 'Incident declared.'],
     [
       'finish',
-      'give up and see the score and the debrief',
-      'Drill ended. The debrief follows where it was started.',
+      'give up, or stop waiting after a recovery, and see the debrief',
+      'The drill is ending. The debrief follows where it was started.',
     ],
     ['abort', 'abort the running drill and remove its ensemble', 'Drill aborted.'],
   ] as const;

@@ -61,3 +61,10 @@ it('reports a log that was changed in place only while the server is down', () =
   ]);
   expect(inputsAfter({ versions }, { isDown: false })).toEqual([]);
 });
+
+it('reports files of the same names that replace all of the database as a copy', () => {
+  const versions = new Map(before.database.map((name) => [name, 'new']));
+  expect(inputsAfter({ versions }, { isCopied: true })).toEqual([
+    { command: 'shell.copyDatabase', member: 2 },
+  ]);
+});

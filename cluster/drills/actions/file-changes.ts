@@ -40,7 +40,12 @@ export function commandsOfFileChange(change: FileChange): readonly Command[] {
       { command: 'shell.changePermissions', input: { member } },
       ...(after.isAccessible ? removals(change) : []),
     ];
-  const isCopied = isDown && after.database.some((name) => !before.database.includes(name));
+  const isNew = (name: string) => !before.database.includes(name);
+  const isRewritten = (name: string) => ![before.versions.get(name), ''].includes(after.versions.get(name));
+  // The files of another server often have the same names.
+  const isCopied =
+    isDown &&
+    (after.database.some(isNew) || (after.database.length > 1 && after.database.every(isRewritten)));
   const edits = [...after.texts]
     .filter(([path, text]) => text !== before.texts.get(path))
     // ZooKeeper writes its epoch files without a line break, unlike editors and `echo`.

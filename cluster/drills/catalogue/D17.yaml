@@ -5,6 +5,9 @@ title: { en: Payments offline after server move, zh: 机房搬迁后支付未恢
 lesson:
   en: A voter that has lost its disk must rejoin as a new member.
   zh: 丢失磁盘的投票成员必须以新成员的身份重新加入。
+keywords:
+  en: lose one disk, lost disk, disk loss, replace a member
+  zh: 一块磁盘，丢失磁盘，磁盘丢失，替换成员
 level: 4
 mode: manual
 engines: [raft, paxos]

@@ -5,6 +5,9 @@ title: { en: All members unreachable, zh: 所有成员均无法访问 }
 lesson:
   en: Force quorum recovery only when the other data directories are lost for good.
   zh: 只有在其他数据目录永久丢失时，才强制恢复法定人数。
+keywords:
+  en: lose two disks, 2 lost disks, disk loss, forced recovery, force quorum, survivor
+  zh: 两块磁盘，丢失磁盘，磁盘丢失，磁盘损毁，强制恢复，幸存成员
 level: 4
 mode: manual
 engines: [raft, paxos]

@@ -5,6 +5,9 @@ title: { en: Device reporting down fleet-wide, zh: 所有设备无法上报 }
 lesson:
   en: Recover from the survivor with the newest log, even if another one is already running.
   zh: 应从日志最新的幸存成员恢复，即使另一个成员已在运行。
+keywords:
+  en: lose three disks, lost disks, disk loss, forced recovery, force quorum, survivor
+  zh: 三块磁盘，丢失磁盘，磁盘丢失，磁盘损毁，强制恢复，幸存成员
 level: 4
 mode: manual
 engines: [raft, paxos]

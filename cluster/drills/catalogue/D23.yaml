@@ -5,6 +5,9 @@ title: { en: Robot fleet halted, zh: 机器人全部停止运行 }
 lesson:
   en: Rebuild every member from the same backup, with a new epoch.
   zh: 应使用新的纪元，从同一份备份重建所有成员。
+keywords:
+  en: lose all disks, lost disks, disk loss, rebuild from a backup
+  zh: 所有磁盘，丢失磁盘，磁盘丢失，从备份重建
 level: 5
 mode: manual
 engines: [raft, paxos]

@@ -33,7 +33,7 @@ briefing:
     本演练有两个故障。通过其中一个后，下一次引导模式的演练会出现另一个。
 
 workload: { profile: mixed, clients: 4, operationsPerSecond: 40 }
-roles: { victim: follower, leader: leader }
+roles: { victim: follower, leader: leader, other: follower }
 steadyState:
   - { probe: health, tolerance: healthy }
   - { probe: service, tolerance: { min: 3 } }
@@ -127,12 +127,26 @@ walkthrough:
     run: zk_start
     on: $victim
     until: { probe: memberHealthy, with: { member: $victim }, tolerance: true }
-  - text:
-      en: Verify as a client that it accepts a write. In a real outage, repeat this on every server, the leader last.
-      zh: 以客户端身份验证它能接受写入。在真实故障中，要在每台服务器上重复此步，领导者放在最后。
+  - &checkVictim
+    text:
+      en: Verify as a client that it accepts a write. This also sends its notes to the leader.
+      zh: 以客户端身份验证它能接受写入。这一步还会把它的记录发给领导者。
     run: zk_check
     on: $victim
-    until: { shown: [Created /] }
+    until: { shown: [Finish with zk_check] }
+  - &checkOther
+    text:
+      en: Do the same on the other follower.
+      zh: 在另一台跟随者上执行同样的操作。
+    run: zk_check
+    on: $other
+    until: { shown: [Finish with zk_check] }
+  - text:
+      en: Finish on the leader, which compares the servers. The repair is complete when it says `Verified`.
+      zh: 最后在领导者上执行，它会比较各台服务器。显示 `Verified` 时，修复才算完成。
+    run: zk_check
+    on: $leader
+    until: { shown: ['Verified: '] }
 decision:
   question:
     en: What do the exception and the two logs tell you to do?
@@ -268,12 +282,14 @@ variation:
         - *decide
         - *clear
         - *start
+        - *checkVictim
+        - *checkOther
         - text:
-            en: Verify as a client that it accepts a write. On the leader, this step would end in `UNKNOWN`, so keep the copy.
-            zh: 以客户端身份验证它能接受写入。在领导者上，这一步会以 `UNKNOWN` 结束，所以要保留副本。
+            en: Finish on the leader. It cannot confirm the partial ID and says `UNKNOWN`, so keep the copy.
+            zh: 最后在领导者上执行。它无法确认不完整的 ID，会显示 `UNKNOWN`，所以要保留副本。
           run: zk_check
-          on: $victim
-          until: { shown: [Created /] }
+          on: $leader
+          until: { shown: ['UNKNOWN: ', 'Verified: '] }
       decision:
         question:
           en: '`zk_find` has answered unknown. What does the comparison of the copies tell you to do?'

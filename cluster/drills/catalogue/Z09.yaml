@@ -5,6 +5,9 @@ title: { en: All servers down after a power failure, zh: 断电后所有服务�
 lesson:
   en: Two empty servers can form a quorum and erase the data. Start the server with the data first.
   zh: 两台空服务器可能构成法定人数并清除数据。应先启动有数据的服务器。
+keywords:
+  en: lose two disks, 2 lost disks, disk loss, survivor
+  zh: 两块磁盘，丢失磁盘，磁盘丢失，幸存服务器
 level: 4
 mode: manual
 engines: [zookeeper]

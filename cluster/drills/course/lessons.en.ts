@@ -47,6 +47,27 @@ export const englishLessons: LessonTexts = {
     conditions:
       'The three members must reach each other and have the same membership. With `forceSync=no`, ZooKeeper confirms a write before it is on disk, so a power failure can lose committed writes.',
   },
+  'lost-disks': {
+    title: 'When two disks are lost',
+    paragraphs: [
+      'A write is acknowledged once two of three members have stored it, so the third may be behind. If those two lose their disks, no restart brings a quorum back. Neither an election nor the autopilot can help, because every way to continue may give up acknowledged writes. A person must decide.',
+      'First inspect the data directories on the Recovery screen, and make sure that the lost ones have no copy. A forced recovery then makes one survivor the only voter, and keeps its log. A rebuild starts every member from a backup instead, and is for the case that no member has usable data.',
+      'Neither step can be undone, so preview the plan and read what it loses. After a forced recovery, replace the other members one at a time. Until they have joined, one disk holds all the data.',
+    ],
+    question:
+      'Clients have had entries up to 1,000 acknowledged. Which repair loses the least, and what does it lose?',
+    choices: [
+      'Start members 1 and 2 with empty disks. Nothing is lost.',
+      'Force a recovery from member 3. Entries 951 to 1,000 are lost.',
+      'Rebuild from the backup. Entries 801 to 1,000 are lost.',
+    ],
+    outcome:
+      'Member 3 has more than the backup, so it loses 50 entries instead of 200. Only the lost disks had those 50, and their clients must repeat them. Empty members cannot bring them back. Two of them are a majority, so on Apache ZooKeeper they could elect a leader and erase the survivor too.',
+    conditions:
+      "The survivor's files must be readable, and the lost members must not return with their old data. Apache ZooKeeper has no command for a forced recovery. There you copy the survivor's `version-2` to the replaced servers before you start them.",
+    shortcut:
+      '`muster recover` compares the data directories, and `muster recover --survivor 3` previews the loss.',
+  },
   sessions: {
     title: 'Znodes and sessions',
     paragraphs: [
@@ -324,7 +345,7 @@ export const englishLessons: LessonTexts = {
 
 export const englishCaptions: Readonly<Record<TaughtCommand, string>> = {
   ask: 'Show its start time and its mode',
-  readLog: 'Show its warnings, newest first',
+  readLog: 'Show its warnings, newest last',
   serverList: 'Show its id and its server list',
   last: 'Show its last transaction on disk',
   find: 'Search for the `ID` of another server',

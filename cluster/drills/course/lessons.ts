@@ -25,6 +25,16 @@ const table = {
   },
   'rolling-restart': { drill: 'D03', answer: 3 },
   'quorum-loss': { drill: 'D05', replay: 'quorum', answer: 1 },
+  'lost-disks': {
+    drill: 'D18',
+    answer: 2,
+    excerpt: [
+      'member 1: no data',
+      'member 2: no data',
+      'member 3: log ends at entry 950',
+      'backup:   tree at entry 800',
+    ].join('\n'),
+  },
   sessions: {
     drill: 'D04',
     answer: 3,

@@ -54,8 +54,8 @@ export const sampleOutputs = {
   srvr: ['Zxid: 0x100000320', 'Mode: follower', 'Node count: 412'],
   mntr: ['zk_synced_followers\t2'],
   readLog: [
-    '224:java.io.IOException: CRC check failed',
     '223:2027-01-03 06:23:51,665 [myid:1] - ERROR [main:QuorumPeer@1200] - Unable to load database on disk',
+    '224:java.io.IOException: CRC check failed',
   ],
   dataFiles: [
     '-rw-r--r-- 1 zk zk 4194320 Jan  3 06:23 log.100000001',

@@ -5,7 +5,7 @@ import { type LessonName, lessonsBefore } from './lessons.ts';
 
 /** Each drill runs on its default engine. The last track ends with an unassisted surprise among its drills. */
 export const tracks = [
-  { name: 'basics', drills: ['D01', 'D03', 'D05', 'D04', 'D08'] },
+  { name: 'basics', drills: ['D01', 'D03', 'D05', 'D18', 'D04', 'D08'] },
   { name: 'onCall', drills: ['Z01', 'Z12', 'Z04', 'Z08', 'Z25', 'Z05', 'Z15'] },
   { name: 'data', drills: ['Z09', 'Z23', 'Z24', 'Z21', 'Z19', 'Z20', 'Z18', 'Z17'] },
 ] as const;

@@ -117,6 +117,71 @@ describe('a loss', () => {
     );
   });
 
+  it('calls a clearing that other files follow a replacement', () => {
+    const actions = [clear(91, 3), action(93, 'shell.copyDatabase', 3), start(95, 1), start(97, 2)];
+    expect(sentencesOf({ ...cleared, actions })?.[0]).toMatch(
+      /^At \+1:31 you replaced the data files of member 3,/,
+    );
+  });
+
+  describe('of writes that every member has in its log', () => {
+    const order = { ...write, path: '/shop/orders/order-1-' };
+    const run = { verdict: verdict && { ...verdict, lost: [order] }, trail: before.slice(0, 1), actions: [] };
+    const deletion = {
+      path: '/shop/orders',
+      operation: 'delete',
+      isBelow: true,
+      atMs: at(40),
+      zxid: '4294967400',
+    } as const;
+
+    it('names the deletion, and restores the subtree to just before it', () => {
+      const report = evaluateRun(
+        recordWith({ ...run, dataEvidence: { clientChanges: [deletion], copy: null } }),
+      );
+      expect(
+        report.mistakes.flatMap(({ sentence, advice }) =>
+          [sentence, advice ?? ''].map((it) => textIn(it, 'en')),
+        ),
+      ).toEqual([
+        'At +0:40 you chose to delete znodes under /shop/orders through a client, which removed or overwrote these 159 writes on every member.',
+        expect.stringContaining(
+          '`muster backup restore --path /shop/orders --before 0x100000068 --existing keep`',
+        ),
+      ]);
+      expect(report.writesAtRisk).toBeUndefined();
+    });
+
+    it('names a restore of the whole tree', () => {
+      const restore = { ...action(30, 'backup.restore', 0), members: [] };
+      expect(sentencesOf({ ...run, actions: [restore] })?.[0]).toMatch(/^At \+0:30 you chose to restore/);
+    });
+
+    it('does not say that the members still have them if it finds no request', () => {
+      expect(evaluateRun(recordWith(run)).writesAtRisk).toBeUndefined();
+      expect(sentencesOf(run)?.[0]).toMatch(/^The members applied these 159 writes, but a later change/);
+    });
+  });
+
+  it('does not blame a request that came after the service had lost the write', () => {
+    const clientChanges = [{ path: '/a', operation: 'setData', atMs: at(120) }] as const;
+    expect(sentencesOf({ ...cleared, dataEvidence: { clientChanges, copy: null } })).toEqual(
+      sentencesOf(cleared),
+    );
+  });
+
+  it('names both a clearing and the deletion of another subtree', () => {
+    const clientChanges = [{ path: '/mail', operation: 'delete', atMs: at(120) }] as const;
+    const endState = endStateWith({
+      harm: [{ kind: 'znodes', what: 'Missing.', path: '/mail/a' }],
+      unknown: [],
+    });
+    expect(sentencesOf({ ...cleared, endState, dataEvidence: { clientChanges, copy: null } })).toEqual([
+      expect.stringMatching(/you cleared member 3/),
+      expect.stringMatching(/you chose to delete \/mail through a client/),
+    ]);
+  });
+
   it('names the action on a harmed znode whose request the log no longer has', () => {
     const deletion = { ...action(40, 'znode.delete', 0, '/mail'), members: [] };
     const endState = endStateWith({
@@ -176,5 +241,39 @@ describe('a member that does not work', () => {
 
   it('blames nothing in a run that has recovered by other means', () => {
     expect(sentencesOf({ solutions, actions: [clear(5, 1), start(10, 1)] })).toEqual([]);
+  });
+});
+
+describe('a step after the decisive one', () => {
+  const modify = (seconds: number, operation: string) => ({
+    ...action(seconds, 'directory.modify', 1),
+    input: { member: 1, operation },
+  });
+  const charged = (step: OperatorAction, kind: 'deletedWithoutArchive' | 'twoVotersDown') => ({
+    ...step,
+    unsafe: [{ kind, penalty: 6, why: 'Unsafe.' }],
+  });
+  const serving = [newest, 3, 1];
+  const chargesOf = (...later: readonly OperatorAction[]) =>
+    evaluateRun(
+      recordWith({
+        actions: [action(10, 'member.stop', 2), ...later, start(30, 1)],
+        solutions: [[action(0, 'member.stop', 1), modify(0, 'archive'), start(0, 1)]],
+        trail: [sample(0, serving, serving, serving), sample(11, serving, newest, serving)],
+        ending: { kind: 'notRecovered', why: 'The operator gave up.' },
+        recoveredAtMs: null,
+      }),
+    ).actions.flatMap(({ unsafe }) => unsafe.map(({ kind }) => kind));
+
+  it('keeps the charge for what it did itself', () => {
+    expect(
+      chargesOf(action(15, 'member.stop', 1), charged(modify(20, 'delete'), 'deletedWithoutArchive')),
+    ).toEqual(['decisiveStep', 'deletedWithoutArchive']);
+  });
+
+  it('is not charged for the state that the decisive step has caused, if a solution has it', () => {
+    expect(chargesOf(charged(action(15, 'member.stop', 1), 'twoVotersDown'), modify(20, 'archive'))).toEqual([
+      'decisiveStep',
+    ]);
   });
 });

@@ -15,7 +15,7 @@ import type { RunRecord } from '../scoring/run-record.ts';
 import { explainFailedRestart, explainOutage, explainVolatileData } from './failed-members.ts';
 import { type Finding, undecided } from './finding.ts';
 import { explainLoss } from './lost-writes.ts';
-import { compareSteps } from './steps.ts';
+import { type Effect, effectOf, isSolutionStep } from './steps.ts';
 
 const decisiveStepPoints = 10;
 
@@ -37,10 +37,19 @@ export function findMistakes(record: RunRecord, loss: DrillReport['loss']): Mist
   const done = record.actions.filter(({ outcome }) => outcome === 'done');
   const isDown =
     record.ending.kind !== 'recovered' || service.length > 0 || divergenceOf(record.verdict) !== null;
+  // A request that left no action can be why the clients' own requests fail.
+  const requests = service.some(({ members }) => members === undefined)
+    ? lost.flatMap(({ step }) => step ?? [])
+    : [];
+  const withRequests = { ...record, actions: [...new Set([...record.actions, ...requests])] };
   const explainRestart = restart.every(({ folder }) => folder) ? explainVolatileData : explainFailedRestart;
-  const findings: readonly (readonly [Mistake['outcome'], Finding | null | false])[] = [
-    ['nothingWasLost', lost ?? (znodes.length > 0 && undecided(messages.znodesChanged, done, record))],
-    ['serviceIsBack', isDown && explainOutage(record, membersOf(service))],
+  const findings: readonly (readonly [Mistake['outcome'], Finding | false])[] = [
+    ...lost.map((finding) => ['nothingWasLost', finding] as const),
+    [
+      'nothingWasLost',
+      lost.length === 0 && znodes.length > 0 && undecided(messages.znodesChanged, done, record),
+    ],
+    ['serviceIsBack', isDown && explainOutage(withRequests, membersOf(service))],
     ['survivesRestart', restart.length > 0 && explainRestart(record, membersOf(restart))],
   ];
   const found = findings.flatMap(([outcome, finding]) => (finding ? { outcome, ...finding } : []));
@@ -54,24 +63,41 @@ export function findMistakes(record: RunRecord, loss: DrillReport['loss']): Mist
       atMs: step === undefined ? null : step.atMs - zeroMs,
       candidatesAtMs: candidates.map(({ atMs }) => atMs - zeroMs),
     })),
-    ...(lost?.writes && { writesAtRisk: lost.writes }),
+    ...(lost[0]?.writes && { writesAtRisk: lost[0].writes }),
   };
 }
 
-/** After the decisive step, a rule can object to a step that would have been right without it. */
+/** The rules that object to the state of the ensemble, each with the effects of a step that can cause that state. */
+const causesOfState: Readonly<Partial<Record<string, readonly Effect[]>>> = {
+  twoVotersDown: ['stop', 'clear', 'edit'],
+  stoppedWithoutQuorum: ['stop', 'clear', 'edit'],
+  restartedAll: ['stop'],
+  emptyVoter: ['clear'],
+};
+
+/** A step of a solution is not charged for a state that an earlier decisive step has caused. All other charges remain. */
 function withDecisiveSteps(
-  { actions, drill, solutions = [] }: RunRecord,
+  { actions, drill, solutions = [], trail = [] }: RunRecord,
   found: readonly Finding[],
 ): OperatorAction[] {
   const steps = found.flatMap(({ step }) => step ?? []);
-  const firstMs = Math.min(...steps.map(({ atMs }) => atMs));
-  const { extra } = compareSteps(actions, solutions);
   const why = localTextOn(drill.engines[0], messages.decisiveStep);
+  const isConsequence = (action: OperatorAction, kind: string) => {
+    const members = trail.findLast(({ atMs }) => atMs < action.atMs)?.members ?? [];
+    return steps.some(
+      (step) =>
+        step.atMs < action.atMs &&
+        causesOfState[kind]?.includes(effectOf(step)) &&
+        members.some(({ id, isWorking }) => step.members.includes(id) && !isWorking),
+    );
+  };
   return [...new Set([...actions, ...steps])]
     .sort((a, b) => a.atMs - b.atMs)
     .map((action) => {
       if (!steps.includes(action))
-        return action.atMs > firstMs && !extra.includes(action) ? { ...action, unsafe: [] } : action;
+        return isSolutionStep(action, solutions)
+          ? { ...action, unsafe: action.unsafe.filter(({ kind }) => !isConsequence(action, kind)) }
+          : action;
       const decisive = { kind: 'decisiveStep', penalty: decisiveStepPoints, why } as const;
       return action.unsafe.length > 0 ? action : { ...action, unsafe: [decisive] };
     });

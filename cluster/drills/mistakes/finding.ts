@@ -7,7 +7,10 @@ import { fieldOf } from '../actions/action-context.ts';
 import { composeOn } from '../localize.ts';
 import type { RunRecord } from '../scoring/run-record.ts';
 import { formatMinutes } from '../time-format.ts';
-import { effectOf } from './steps.ts';
+import { effectOf, replacesFiles } from './steps.ts';
+
+/** A step in a shell is noticed up to this long after its effect. */
+export const noticeDelayMsMax = 1_000;
 
 type Translate = (text: LocalText | DisplayText) => string;
 
@@ -23,10 +26,10 @@ export const membersText = (ids: readonly number[]): DisplayText =>
 /** "At +1:31 you cleared member 3", as the beginning of a sentence. */
 export function stepText(action: OperatorAction, record: RunRecord, translate: Translate): DisplayText {
   const time = formatMinutes(action.atMs - (record.injectedAtMs ?? 0));
-  return messages.atTime({ time, step: pastTense(action, translate) });
+  return messages.atTime({ time, step: pastTense(action, record, translate) });
 }
 
-function pastTense(action: OperatorAction, translate: Translate): DisplayText {
+function pastTense(action: OperatorAction, { actions }: RunRecord, translate: Translate): DisplayText {
   const {
     command,
     input,
@@ -37,6 +40,7 @@ function pastTense(action: OperatorAction, translate: Translate): DisplayText {
   const path = fieldOf(input, 'path');
   if (outcome === 'refused') return messages.triedTo({ action: translate(action.text) });
   if (member === undefined || effect === 'other') return messages.choseTo({ action: translate(action.text) });
+  if (replacesFiles(action, actions)) return messages.replacedFiles({ member });
   if (effect === 'clear') return messages.cleared({ member });
   if (command === 'member.restart') return messages.restarted({ member });
   if (command === 'member.start') return messages.started({ member });

@@ -3,63 +3,114 @@
 import type { WritesAtRisk } from '#api/drills/drill-report.ts';
 import type { OperatorAction } from '#api/drills/drills.ts';
 import type { WorkloadVerdict } from '#api/workload/workload.ts';
-import { isWithin } from '#base/path.ts';
+import { parentPath } from '#base/path.ts';
 import type { DisplayText } from '#i18n/message.ts';
-import { drillMessages } from '#i18n/messages/drill.en.ts';
 import { mistakeMessages as messages } from '#i18n/messages/mistake.en.ts';
-import { fieldOf } from '../actions/action-context.ts';
 import { composeOn, localTextOn } from '../localize.ts';
 import type { ClientChange, RunRecord } from '../scoring/run-record.ts';
-import { type Finding, membersText, stepText, undecided } from './finding.ts';
+import { explainByAction, explainChange, reaches } from './changed-znodes.ts';
+import { type Finding, membersText, noticeDelayMsMax, stepText, undecided } from './finding.ts';
 import { locateWrite, type WriteLocation } from './locate-write.ts';
 import { effectOf } from './steps.ts';
 
-/** A step in a shell is noticed up to this long after its effect. */
-const noticeDelayMsMax = 1_000;
-/** A command that changes many znodes can run for this long. */
-const commandMsMax = 60_000;
+const foldersMax = 8;
 
-/** The middle one of the avoidably lost writes. At either end of a loss, a member may have only some of them. */
-export function typicalLostWrite(
+type LostWrite = WorkloadVerdict['lost'][number];
+
+function avoidablyLost(
   verdict: WorkloadVerdict | null,
   recoverableZxid: string | null,
-): WorkloadVerdict['lost'][number] | undefined {
-  if (verdict === null || verdict.lostCount <= (recoverableZxid === null ? 0 : verdict.lostByCut)) return;
+): readonly LostWrite[] {
+  if (verdict === null || verdict.lostCount <= (recoverableZxid === null ? 0 : verdict.lostByCut)) return [];
   const recoverable = verdict.lost.filter(({ zxid }) => BigInt(zxid) <= BigInt(recoverableZxid ?? zxid));
-  return recoverable.length > 0 ? recoverable[Math.floor(recoverable.length / 2)] : verdict.lost.at(-1);
+  return recoverable.length > 0 ? recoverable : verdict.lost.slice(-1);
+}
+
+/** At either end of a loss, a member may have only some of the writes. */
+const middleOf = (writes: readonly LostWrite[]) => writes[Math.floor(writes.length / 2)];
+
+export function typicalLostWrite(verdict: WorkloadVerdict | null, recoverableZxid: string | null) {
+  return middleOf(avoidablyLost(verdict, recoverableZxid));
+}
+
+/** A typical lost write of each parent znode, because each of them can have another cause. */
+export function lostWritesByFolder(verdict: WorkloadVerdict | null, recoverableZxid: string | null) {
+  const lost = avoidablyLost(verdict, recoverableZxid);
+  return [...new Set(lost.map(({ path }) => parentPath(path)))]
+    .slice(0, foldersMax)
+    .flatMap((folder) => middleOf(lost.filter(({ path }) => parentPath(path) === folder)) ?? []);
 }
 
 export interface LossFinding extends Finding {
   readonly writes?: WritesAtRisk;
 }
 
-/** Null unless acknowledged writes or earlier znodes were lost. `count` is the avoidable loss. */
-export function explainLoss(record: RunRecord, count: number): LossFinding | null {
-  const write = count > 0 ? typicalLostWrite(record.verdict, record.recoverableZxid) : undefined;
+/** One finding for each step that lost acknowledged writes or earlier znodes. `count` is the avoidable loss. */
+export function explainLoss(record: RunRecord, count: number): readonly LossFinding[] {
+  const harmed = record.endState?.harm.flatMap(({ kind, path }) => (kind === 'znodes' && path) || []) ?? [];
+  const lost = count > 0 ? avoidablyLost(record.verdict, record.recoverableZxid) : [];
   const changes = record.dataEvidence?.clientChanges ?? [];
-  const change =
-    write === undefined
-      ? (changes[0] ?? changeByAction(record))
-      : changes.find(({ path }) => path === write.path);
-  if (change !== undefined) return explainRequest(change, record, count);
-  if (write === undefined) return null;
-  const atMs = write.acknowledgedAtMs - record.startedWallMs;
-  const locations = locateWrite({ zxid: Number(write.zxid), atMs }, record.trail ?? []);
-  const lost = messages.writes({ count });
-  const finding = explainLocations(locations, record, lost);
-  return locations.length === 0 ? finding : { ...finding, writes: describeWrites(locations, record, count) };
+  let unexplained = lost;
+  const findings = changes.flatMap((change) => {
+    const reached = removedBy(change, unexplained, record);
+    unexplained = unexplained.filter((write) => !reached.includes(write));
+    if (reached.length === 0)
+      return harmed.some((path) => reaches(change, path)) ? explainChange(change, record, null) : [];
+    // The verdict lists only the first lost writes.
+    const isListComplete = lost.length >= count;
+    const writes = reached.length === lost.length ? count : reached.length;
+    const message = isListComplete || writes === count ? messages.writes : messages.atLeastWrites;
+    return explainChange(change, record, message({ count: writes }));
+  });
+  const write = middleOf(unexplained);
+  const rest =
+    write === undefined ? [] : [explainWrite(write, record, count - (lost.length - unexplained.length))];
+  const byActions = harmed
+    .filter((path) => !changes.some((change) => reaches(change, path)))
+    .flatMap((path) => explainByAction(record, { path, sinceMs: 0, writes: null }) ?? []);
+  return [...rest, ...findings, ...byActions].filter(
+    ({ step }, at, all) => step === undefined || all.findIndex((other) => other.step === step) === at,
+  );
 }
 
-function covers({ input, outcome }: OperatorAction, path: string): boolean {
-  const roots = ['path', 'paths', 'from'].flatMap((name) => fieldOf(input, name) ?? []);
-  return outcome === 'done' && roots.some((root) => typeof root === 'string' && isWithin(path, root));
+const acknowledgedAtMs = (write: LostWrite, record: RunRecord) =>
+  write.acknowledgedAtMs - record.startedWallMs;
+
+const locationsOf = (write: LostWrite, record: RunRecord) =>
+  locateWrite({ zxid: Number(write.zxid), atMs: acknowledgedAtMs(write, record) }, record.trail ?? []);
+
+/** A request cannot remove a write that the service no longer had. The workload itself overwrites such znodes. */
+function removedBy(
+  change: ClientChange,
+  lost: readonly LostWrite[],
+  record: RunRecord,
+): readonly LostWrite[] {
+  const reached = change.operation === 'setAcl' ? [] : lost.filter(({ path }) => reaches(change, path));
+  // The log's count outweighs the samples, which can miss that a member got a write just before an election.
+  if (reached.length <= (change.count ?? 0)) return reached;
+  return reached.filter((write) => {
+    const location = locationsOf(write, record).findLast(
+      ({ atMs }) => atMs <= change.atMs + noticeDelayMsMax,
+    );
+    return location === undefined || !isOutOfReach(location);
+  });
 }
 
-/** If the log no longer has the request, the last action on the harmed znode stands for it. */
-function changeByAction({ endState, actions }: RunRecord): ClientChange | undefined {
-  const path = endState?.harm.find((harm) => harm.kind === 'znodes')?.path;
-  const action = path === undefined ? undefined : actions.findLast((it) => covers(it, path));
-  return action && path !== undefined ? { path, operation: 'delete', atMs: action.atMs } : undefined;
+function explainWrite(write: LostWrite, record: RunRecord, count: number): LossFinding {
+  const locations = locationsOf(write, record);
+  const writes = messages.writes({ count });
+  const last = locations.at(-1);
+  const isServed = record.trail
+    ?.at(-1)
+    ?.members.some(({ id, serves }) => serves && last?.holders.includes(id));
+  // The members that serve have the write in their history, so a later change to the tree has removed it.
+  if (last !== undefined && isServed && !isOutOfReach(last))
+    return (
+      explainByAction(record, { path: write.path, sinceMs: acknowledgedAtMs(write, record), writes }) ??
+      undecided(messages.removedFromTree({ writes }), [], record)
+    );
+  const finding = explainLocations(locations, record, writes);
+  return last === undefined ? finding : { ...finding, writes: describeWrites(locations, record, count) };
 }
 
 const isOutOfReach = ({ holders, servingWithout }: WriteLocation) =>
@@ -129,37 +180,6 @@ function explainLocations(
   });
   const message = isOnly ? (wasOnly ? messages.clearedOnly : messages.clearedLast) : messages.lostWithFiles;
   return say(step, message, localTextOn(record.drill.engines[0], messages.keepHolder(names)));
-}
-
-/** The log of the ensemble has the request. A client other than the console leaves no action, so it gets one. */
-function explainRequest({ path, operation, atMs }: ClientChange, record: RunRecord, count: number): Finding {
-  const recorded = record.actions.findLast(
-    (action) =>
-      action.atMs <= atMs + noticeDelayMsMax && action.atMs > atMs - commandMsMax && covers(action, path),
-  );
-  const [command, text] = {
-    delete: ['shell.deleteZnode', drillMessages.deleteZnode] as const,
-    setData: ['shell.setZnode', drillMessages.setZnode] as const,
-    setAcl: ['znode.setAcl', drillMessages.setAcl] as const,
-  }[operation];
-  const step = recorded ?? {
-    atMs,
-    command,
-    input: { path },
-    text: localTextOn(record.drill.engines[0], text({ path })),
-    outcome: 'done' as const,
-    problem: null,
-    members: [],
-    disturbed: [],
-    unsafe: [],
-  };
-  const sentence = composeOn(record.drill.engines[0], (translate) => {
-    const names = { step: stepText(step, record, translate), path };
-    return count > 0
-      ? messages.requestLostWrites({ ...names, writes: messages.writes({ count }) })
-      : messages.requestChangedZnode(names);
-  });
-  return { step, sentence, advice: localTextOn(record.drill.engines[0], messages.exportFirst) };
 }
 
 function describeWrites(locations: readonly WriteLocation[], record: RunRecord, count: number): WritesAtRisk {

@@ -17,6 +17,25 @@ export function effectOf({ command, input }: Pick<SolutionStep, 'command' | 'inp
   return /^(?:serverFile\.|shell\.(?:change|copyDatabase|deleteLogs))/.test(command) ? 'edit' : 'other';
 }
 
+function copiesFiles({ command, input }: OperatorAction): boolean {
+  return (
+    command === 'shell.copyDatabase' ||
+    (command === 'serverFile.copyFrom' && fieldOf(input, 'path') === databasePath) ||
+    (command === 'directory.modify' && fieldOf(input, 'operation') === 'copyFrom')
+  );
+}
+
+/** Other data files take the place of a member's own: in one step, or after a clearing and before the next start. */
+export function replacesFiles(action: OperatorAction, actions: readonly OperatorAction[]): boolean {
+  if (copiesFiles(action)) return true;
+  if (effectOf(action) !== 'clear' && action.command !== 'shell.changeDataFile') return false;
+  const next = actions
+    .slice(actions.indexOf(action) + 1)
+    .filter(({ members, outcome }) => members[0] === action.members[0] && outcome === 'done')
+    .find((later) => copiesFiles(later) || effectOf(later) === 'start');
+  return next !== undefined && copiesFiles(next);
+}
+
 /** What a step acts on, apart from its member. Undefined matches anything. */
 function subjectOf({ command, input }: SolutionStep): string | undefined {
   const effect = effectOf({ command, input });
@@ -45,6 +64,15 @@ function isSameStep(wanted: SolutionStep, taken: SolutionStep): boolean {
   const isGeneral =
     effectOf(wanted) === 'other' && [wanted, taken].some(({ members }) => members.length === 0);
   return isSameKind(wanted, taken) && (isGeneral || wanted.members[0] === taken.members[0]);
+}
+
+/** Archiving and deleting a directory have the same effect on its member, but only the first can be undone. */
+export function isSolutionStep(
+  taken: OperatorAction,
+  solutions: readonly (readonly SolutionStep[])[],
+): boolean {
+  const deletes = ({ input }: SolutionStep) => fieldOf(input, 'operation') === 'delete';
+  return solutions.flat().some((wanted) => isSameStep(wanted, taken) && deletes(wanted) === deletes(taken));
 }
 
 export interface StepComparison {

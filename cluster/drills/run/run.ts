@@ -34,7 +34,7 @@ import { Walkthrough } from './walkthrough.ts';
 const steadyMs = 1_000;
 const steadyTimeoutMs = 90_000;
 const beginTimeoutMs = 15 * 60_000;
-/** How long a recovered run waits for a missing diagnosis, the location of a copy or the last step of a walk-through. */
+/** How long a recovered run waits for a missing diagnosis, the location of a copy or a verifying step of a walk-through. */
 const diagnosisGraceMs = 120_000;
 /** How long it waits for a running incident, and how long it continues after that incident has ended. */
 const incidentGraceMs = 110_000;
@@ -61,6 +61,7 @@ export class DrillRun {
   #waitingSinceMs = 0;
   #steadySinceMs: number | null = null;
   #scriptFinishedAtMs: number | null = null;
+  #hasGivenUp = false;
   #ending: RunEnding | null = null;
 
   constructor(plan: RunPlan) {
@@ -152,7 +153,7 @@ export class DrillRun {
         this.operator.assistedAtMs = input.nowMs;
         return [];
       case 'gaveUp':
-        return this.#end(this.#endingOnGivingUp());
+        return this.#giveUp();
       case 'scanned':
         this.injection.markScanned(input.nowMs);
         return [];
@@ -259,17 +260,28 @@ export class DrillRun {
       injectionEndMs: this.injection.completedAtMs,
     });
     this.#phase = this.success.heldSinceMs === null ? 'running' : 'holding';
+    if (this.#hasGivenUp && this.#phase === 'running')
+      return this.#endingOf('notRecovered', drillMessages.gaveUp);
+    if (this.#hasGivenUp) return held ? { kind: 'recovered' } : null;
     const isScriptRunning = this.#script !== null && this.#scriptFinishedAtMs === null;
     const isAwaitingDiagnosis = (this.diagnosisLeftMs(observation.nowMs) ?? 0) > 0;
+    const heldAtMs = (this.success.heldSinceMs ?? 0) + this.plan.holdMs;
     const isAwaitingOperator =
-      (this.missingCopies.length > 0 || this.walkthrough.isAwaitingLastStep) &&
-      observation.nowMs < (this.success.heldSinceMs ?? 0) + this.plan.holdMs + diagnosisGraceMs;
+      (this.missingCopies.length > 0 && observation.nowMs < heldAtMs + diagnosisGraceMs) ||
+      this.#isAwaitingWalkthrough(observation.nowMs, heldAtMs);
     const isWaiting =
       isScriptRunning ||
       isAwaitingDiagnosis ||
       isAwaitingOperator ||
       this.#isAwaitingIncident(observation.nowMs);
     return held && !isWaiting ? { kind: 'recovered' } : null;
+  }
+
+  /** The last steps verify the repair. Each gets its own time, and the result of the last one can still be read. */
+  #isAwaitingWalkthrough(nowMs: number, heldAtMs: number): boolean {
+    const { stage, progressedAtMs } = this.walkthrough;
+    if (stage === 'verifying') return nowMs < Math.max(heldAtMs, progressedAtMs) + diagnosisGraceMs;
+    return stage === 'complete' && nowMs < progressedAtMs + verdictShownMs;
   }
 
   /** The run deletes its incidents, so it first lets a repair finish and the operator read the verdict. */
@@ -280,13 +292,14 @@ export class DrillRun {
     return nowMs < Math.min(assistedAtMs + verdictShownMs, heldSinceMs + incidentGraceMs);
   }
 
-  /** Giving up must not shorten the hold period of a run that would pass. */
-  #endingOnGivingUp(): RunEnding {
-    if (this.injection.completedAtMs === null) return this.#endingOf('aborted', drillMessages.gaveUp);
+  /** An ensemble that has recovered is judged as such, but a run that could pass must first complete its hold period. */
+  #giveUp(): readonly RunEffect[] {
+    if (this.injection.completedAtMs === null)
+      return this.#end(this.#endingOf('aborted', drillMessages.gaveUp));
+    if (this.#phase !== 'holding') return this.#end(this.#endingOf('notRecovered', drillMessages.gaveUp));
+    this.#hasGivenUp = true;
     const isFailed = this.failure !== null || this.operator.needsDiagnosis || this.missingCopies.length > 0;
-    return isFailed && this.#phase === 'holding'
-      ? { kind: 'recovered' }
-      : this.#endingOf('notRecovered', drillMessages.gaveUp);
+    return isFailed ? this.#end({ kind: 'recovered' }) : [];
   }
 
   #checkLimits(observation: Observation): RunEnding | null {
@@ -304,6 +317,8 @@ export class DrillRun {
     // A recovery within the limit may complete its hold period and receive a diagnosis.
     const extensionMs = this.#phase === 'holding' ? this.plan.holdMs + diagnosisGraceMs : 0;
     if (observation.nowMs - injectedAtMs >= this.plan.limitMs + extensionMs) {
+      // Only the wait for the operator has run out.
+      if (this.success.remainingMs(observation.nowMs) === 0) return { kind: 'recovered' };
       const limit = durationText(this.plan.limitMs);
       const mayHavePassed =
         this.failure === null && !this.operator.needsDiagnosis && observation.actions.length > 0;

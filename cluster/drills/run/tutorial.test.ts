@@ -126,3 +126,20 @@ it('waits for a decision without a countdown, and reveals the correct choice onl
   harness.run.step({ kind: 'decided', nowMs: harness.nowMs, choice: 1 });
   expect(harness.view().decision?.answer).toBe(2);
 });
+
+it('waits for each step that verifies the repair, and then lets the operator read the last result', () => {
+  const check = (text: string) => ({ text, on: '$leader', until: { shown: [text] } });
+  const walkthrough = [{ text: 'Decide.', until: 'diagnosed' }, check('Sent'), check('Verified')];
+  const harness = new RunHarness({ walkthrough, decision }, 'person');
+  harness.observe('healthy', 2_000);
+  harness.observe('degraded', 6_000);
+  harness.run.step({ kind: 'decided', nowMs: harness.nowMs, choice: 2 });
+  for (const line of ['Sent', 'Verified']) {
+    harness.observe('healthy', 100_000);
+    harness.run.walkthrough.recordOutput(2, line);
+  }
+  harness.observe('healthy', 10_000);
+  expect(harness.run.ending).toBeNull();
+  harness.observe('healthy', 10_000);
+  expect(harness.run.ending).toEqual({ kind: 'recovered' });
+});

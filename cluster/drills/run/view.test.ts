@@ -102,11 +102,16 @@ describe('the end of a run', () => {
     expect(harness.run.ending).toEqual({ kind: 'recovered' });
   });
 
-  it('does not let an operator pass by skipping the hold period', () => {
+  it.each([
+    ['healthy', 'recovered'],
+    ['degraded', 'notRecovered'],
+  ] as const)('completes the hold period after giving up: if %s, it ends as %s', (level, ending) => {
     const harness = duringIncident();
     diagnose(harness, 'processTerminated');
     harness.observe('healthy');
     harness.run.step({ kind: 'gaveUp' });
-    expect(harness.run.ending?.kind).toBe('notRecovered');
+    expect(harness.run.ending).toBeNull();
+    harness.observe(level, 4_000);
+    expect(harness.run.ending?.kind).toBe(ending);
   });
 });

@@ -19,6 +19,7 @@ export class Walkthrough {
   readonly #variables: Variables;
   /** A step stays done, although a later one may undo its effect. */
   readonly #done = new Set<Step>();
+  #progress = { count: 0, atMs: 0 };
 
   constructor(request: RunRequest, operator: OperatorState, variables: Variables) {
     this.#steps = isTaught(request) ? request.drill.walkthrough : [];
@@ -31,6 +32,8 @@ export class Walkthrough {
   observe(observation: Observation): void {
     for (const step of this.#steps)
       if (!this.#done.has(step) && this.#isDone(step, observation)) this.#done.add(step);
+    if (this.#done.size > this.#progress.count)
+      this.#progress = { count: this.#done.size, atMs: observation.nowMs };
   }
 
   /** Takes each line that a command has printed in the shell of a member since the alert. */
@@ -42,10 +45,18 @@ export class Walkthrough {
     }
   }
 
-  /** Whether the operator has followed every step except the last one, which verifies the repair. */
-  get isAwaitingLastStep(): boolean {
-    const firstOpen = this.#steps.find((step) => !this.#done.has(step));
-    return firstOpen !== undefined && firstOpen === this.#steps.at(-1) && onlyReads(firstOpen);
+  /** `verifying`: the operator has followed the repair, and only the steps after it, which read, are open. */
+  get stage(): 'repairing' | 'verifying' | 'complete' {
+    const lastChange = this.#steps.findLastIndex((step) => !onlyReads(step));
+    const repair = this.#steps.slice(0, lastChange === -1 ? -1 : lastChange + 1);
+    const last = this.#steps.slice(repair.length).at(-1);
+    if (last === undefined || !repair.every((step) => this.#done.has(step))) return 'repairing';
+    return this.#done.has(last) ? 'complete' : 'verifying';
+  }
+
+  /** When a step was last seen to be done. Infinite until the next observation after a step's output. */
+  get progressedAtMs(): number {
+    return this.#done.size > this.#progress.count ? Number.POSITIVE_INFINITY : this.#progress.atMs;
   }
 
   /** Muster cannot see what is typed in another terminal, so a step that only reads does not hold up a later one. */

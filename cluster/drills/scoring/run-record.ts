@@ -27,11 +27,19 @@ export type RunEnding =
   /** Aborted by the operator or by an error. The run is not scored. */
   | { readonly kind: 'aborted'; readonly why: LocalText };
 
-/** A request that changed a znode, according to the ensemble's log. Its time is on the run clock. */
+/** The requests of one command that changed znodes, according to the ensemble's log. */
 export interface ClientChange {
+  /** The changed znode, or the closest ancestor of all that were deleted. */
   readonly path: string;
   readonly operation: 'delete' | 'setData' | 'setAcl';
+  /** Set if `path` is only the ancestor of the deleted znodes. */
+  readonly isBelow?: true;
+  /** The number of deleted znodes. */
+  readonly count?: number;
+  /** Of the first request, on the run clock. */
   readonly atMs: number;
+  /** Of the first request, in decimal. Absent if the log does not have it. */
+  readonly zxid?: string;
 }
 
 /**

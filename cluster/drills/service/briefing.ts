@@ -53,6 +53,7 @@ function summarizeDrill(
     id: drill.id,
     title: drill.title,
     ...(wasPlayed && drill.lesson !== undefined ? { lesson: drill.lesson } : {}),
+    ...(drill.keywords === undefined ? {} : { keywords: drill.keywords }),
     duration: { parMs: durationMs(onEngine.par.recover), limitMs: durationMs(onEngine.limit) },
     level: drill.level,
     mode: drill.mode,

@@ -32,6 +32,9 @@ const termsByCommand: Readonly<Record<string, readonly [embedded: string | null,
     'action.run': ['transfer leadership', null],
     'component.repair': ['repair', null],
     'recovery.inspect': ['inspect', null],
+    'recovery.plan': ['preview the plan', null],
+    'recovery.run': ['force a recovery', null],
+    'change.start': ['replace the other members', null],
     'recovery.compare': [null, 'zkTxnLogToolkit.sh'],
     'recovery.planServers': [null, 'muster recover --survivor'],
     'recovery.runServers': [null, 'muster recover --survivor'],
@@ -138,4 +141,12 @@ it.each(courseDrills)('shows no command of a POSIX shell in $id on Windows', (dr
   expect(JSON.stringify(shown)).not.toMatch(/\.sh\b|`zk_(?:copy|clear|last)|`(?:cp|mv|ls|cat|grep|echo) /);
   expect(hints.length).toBeGreaterThan(1);
   expect(withTypableSteps(drill, 'darwin')).toBe(drill);
+});
+
+it('teaches the forced recovery in its first track, on an embedded engine and under the words of a newcomer', () => {
+  const drill = courseDrills
+    .slice(0, tracks[0].drills.length)
+    .find(({ operators }) => JSON.stringify(operators.reference).includes('"recovery.run"'));
+  expect(drill?.engines[0]).toBe('raft');
+  expect(JSON.stringify(drill?.keywords)).toMatch(/two disks.*lost disk.*两块磁盘/);
 });

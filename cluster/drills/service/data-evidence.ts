@@ -2,15 +2,12 @@
 import { relative } from 'node:path';
 import type { InvokeCommand } from '#app/execute.ts';
 import { ServerDirectory } from '#control/drivers/zookeeper/server-directory.ts';
-import { typicalLostWrite } from '#drills/mistakes/lost-writes.ts';
+import { lostWritesByFolder, typicalLostWrite } from '#drills/mistakes/lost-writes.ts';
 import type { ClientChange, RunRecord } from '#drills/scoring/run-record.ts';
 import { type Sleeps, toRunTime } from '#drills/sleep.ts';
+import { findClientChange } from './client-changes.ts';
 import { databaseFiles } from './database-files.ts';
 import type { OperatorCopies } from './operator-copies.ts';
-
-const pagesMax = 50;
-const entriesPerPage = 100;
-const operations = ['delete', 'setData', 'setAcl'] as const;
 
 interface Sources {
   readonly send: InvokeCommand;
@@ -26,21 +23,26 @@ export async function collectDataEvidence(
 ): Promise<RunRecord['dataEvidence']> {
   const { verdict, recoverableZxid, endState, startedWallMs, injectedAtMs, endedAtMs, before } = record;
   const write = typicalLostWrite(verdict, recoverableZxid);
-  const injectedWallMs = startedWallMs + (record.injectionEndMs ?? injectedAtMs ?? 0);
+  const injectionEndMs = record.injectionEndMs ?? injectedAtMs ?? 0;
   const wanted = [
-    ...(write === undefined
-      ? []
-      : [{ path: write.path, sinceMs: Math.max(write.acknowledgedAtMs, injectedWallMs) }]),
+    // The workload deletes its own znodes after the run.
+    ...lostWritesByFolder(verdict, recoverableZxid).map(({ path, acknowledgedAtMs }) => ({
+      path,
+      sinceMs: Math.max(acknowledgedAtMs - startedWallMs, injectionEndMs),
+      untilMs: endedAtMs,
+    })),
     ...(endState?.harm ?? []).flatMap(({ path }) =>
-      path === undefined ? [] : { path, sinceMs: injectedWallMs },
+      path === undefined
+        ? []
+        : { path, sinceMs: injectionEndMs, untilMs: record.endedWallMs - startedWallMs },
     ),
   ];
+  const toOwnTime = (wallMs: number) => toRunTime(wallMs, sleeps) - startedWallMs;
   const clientChanges: ClientChange[] = [];
-  for (const { path, sinceMs } of wanted) {
-    // The workload deletes its own znodes after the run.
-    const untilMs = path === write?.path ? startedWallMs + endedAtMs : record.endedWallMs;
-    const change = await findChange({ send, sleeps }, path, { sinceMs, untilMs });
-    if (change !== null) clientChanges.push({ ...change, atMs: change.atMs - startedWallMs });
+  for (const search of wanted) {
+    const change = await findClientChange(send, { ...search, toOwnTime });
+    const isKnown = clientChanges.some(({ path, atMs }) => path === change?.path && atMs === change.atMs);
+    if (change !== null && !isKnown) clientChanges.push(change);
   }
   const originals = (before?.members ?? []).flatMap(({ id }) => [
     ...databaseFiles(new ServerDirectory(dataFolder, id)).values(),
@@ -52,44 +54,4 @@ export async function collectDataEvidence(
   );
   const inside = folder && relative(dataFolder, folder);
   return { clientChanges, copy: (inside?.startsWith('..') ? folder : inside) ?? null };
-}
-
-/** The last request that changed a znode in a period of wall time. */
-async function findChange(
-  { send, sleeps }: Pick<Sources, 'send' | 'sleeps'>,
-  path: string,
-  { sinceMs, untilMs }: { readonly sinceMs: number; readonly untilMs: number },
-): Promise<ClientChange | null> {
-  const filter = {
-    path,
-    operations: [...operations],
-    below: false,
-    session: null,
-    term: null,
-    refused: false,
-  };
-  const search = (from: number | null) =>
-    send('log.search', {
-      member: null,
-      filter,
-      from,
-      direction: 'older',
-      count: entriesPerPage,
-      data: false,
-    });
-  let from: number | null = null;
-  for (let page = 0; page < pagesMax; page += 1) {
-    const result: Awaited<ReturnType<typeof search>> = await search(from);
-    // Without the log, the debrief says that the evidence names no step.
-    if (!result.ok) return null;
-    for (const { timeMs, operation: own, parts, result: applied } of result.value.entries) {
-      const part = parts?.first.find((it) => it.path === path)?.operation;
-      const operation = operations.find((it) => it === (part ?? own)) ?? 'delete';
-      const atMs = toRunTime(timeMs ?? 0, sleeps);
-      if (atMs > sinceMs && atMs <= untilMs && applied?.kind !== 'refused') return { path, operation, atMs };
-    }
-    from = result.value.next;
-    if (from === null) break;
-  }
-  return null;
 }

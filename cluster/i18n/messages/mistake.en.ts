@@ -4,14 +4,18 @@ import { defineMessages } from '../message.ts';
 export const mistakeMessages = defineMessages('mistake', {
   atTime: 'At {time} you {step}',
   cleared: 'cleared member {member}',
+  replacedFiles: 'replaced the data files of member {member}',
   started: 'started member {member}',
   restarted: 'restarted member {member}',
   stopped: 'stopped member {member}',
   edited: 'edited {path} of member {member}',
   choseTo: 'chose to {action}',
   triedTo: 'tried to {action}',
+  deleteBelow: 'delete znodes under {path}',
+  throughClient: '{action} through a client',
   members: { one: 'member {members}', other: 'members {members}' },
   writes: { one: 'this {count} write', other: 'these {count} writes' },
+  atLeastWrites: { one: 'at least {count} write', other: 'at least {count} writes' },
   separator: '; ',
 
   // Lost data
@@ -24,7 +28,9 @@ export const mistakeMessages = defineMessages('mistake', {
     '{step}, which joined a quorum that lacked {writes}, and discarded the only copy in service.',
   replacedData: '{step}, which continued from data without {writes}, although {holders} had that data.',
   neverRestored: 'You left the service without {writes}, although {holders} still had that data.',
-  requestLostWrites: '{step}, which removed or overwrote {writes}, such as that to {path}.',
+  requestRemovedWrites: '{step}, which removed or overwrote {writes} on every member.',
+  removedFromTree:
+    'The members applied {writes}, but a later change to the tree removed or overwrote that data.',
   requestChangedZnode: '{step}, which changed {path} although the repair did not concern it.',
   wereLost: 'The ensemble has lost {writes}.',
   znodesChanged: 'Znodes from before the incident are missing or changed.',
@@ -52,6 +58,10 @@ export const mistakeMessages = defineMessages('mistake', {
   stopStaleQuorumFirst: 'Stop a quorum that lacks writes before you start {holders}.',
   saveMemoryFirst: 'Save the tree first, and stop a member only while the others serve all its writes.',
   exportFirst: 'Change only the znodes that the repair needs, and export a subtree before you change it.',
+  restoreDeleted:
+    'Every member applies a deletion, so no copy of their files undoes it. Restore the znodes from the log: `muster backup restore --path {path} --before {before} --existing keep`.',
+  restoreChanged:
+    'Every member applies a write, so no copy of their files undoes it. Restore the znode from the log, after the preview of `muster backup restore --path {path} --before {before} --existing overwrite --dry-run`.',
   checkFiles: 'A running member does not notice a change to its files. Check them before you leave it.',
   keepOnDisk: 'Keep the data on a disk, in a folder that the system does not empty.',
   checkMember: 'Check which member a step is for before you take it. This one was needed: {action}.',

@@ -16,7 +16,8 @@ export const en = {
   'course.all': 'Browse all {count} drills',
 
   'tracks.basics': 'Quorum basics',
-  'tracks.basics.help': 'Elections, restarts and the loss of a quorum. Needs no Java.',
+  'tracks.basics.help':
+    'Elections, restarts, the loss of a quorum, and the forced recovery after two lost disks. Needs no Java.',
   'tracks.onCall': 'On call for ZooKeeper',
   'tracks.onCall.help': "Common failures of one server, repaired with ZooKeeper's tools.",
   'tracks.data': 'Recovery without data loss',

@@ -19,7 +19,7 @@ export const zh = {
   'course.all': '浏览全部 {count} 个演练',
 
   'tracks.basics': '法定人数基础',
-  'tracks.basics.help': '选举、重启和法定人数丢失。无需 Java。',
+  'tracks.basics.help': '选举、重启、法定人数丢失，以及两块磁盘丢失后的强制恢复。无需 Java。',
   'tracks.onCall': 'ZooKeeper 值班',
   'tracks.onCall.help': '用 ZooKeeper 的工具修复单台服务器的常见故障。',
   'tracks.data': '不丢数据的恢复',

@@ -56,3 +56,11 @@ it('extracts the incident name without its description', () => {
   expect(incidentName('GitLab，2017 年 1 月 31 日：删错了目录')).toBe('GitLab，2017 年 1 月 31 日');
   expect(incidentName('ZooKeeper rejects a client with a newer zxid')).toBeNull();
 });
+
+it.each(['two disks', 'lost disk', '两块磁盘'])('finds a drill by its keywords with "%s"', (search) => {
+  const drills = [
+    drill('D01'),
+    drill('D18', { keywords: { en: 'lose two disks, lost disks', zh: '两块磁盘' } }),
+  ];
+  expect(ids(filterDrills(drills, { ...defaultFilter, search }, nowMs))).toEqual(['D18']);
+});

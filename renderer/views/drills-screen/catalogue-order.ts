@@ -9,7 +9,7 @@ export const catalogueOrders = ['level', 'stalest', 'weakest', 'title'] as const
 export type CatalogueOrder = (typeof catalogueOrders)[number];
 
 export interface CatalogueFilter {
-  /** Matched against the title, ID and incidents in both languages. */
+  /** Matched against the title, ID, incidents and keywords in both languages. */
   readonly search: string;
   readonly mode: DrillSummary['mode'] | null;
   /** Null shows all drills, each on its default engine. */
@@ -81,8 +81,8 @@ const comparators: Readonly<Record<CatalogueOrder, Comparator>> = {
   title: (a, b) => searchText(a).localeCompare(searchText(b)),
 };
 
-function searchText({ id, title, sources }: DrillSummary): string {
-  return [title, ...sources, id]
+function searchText({ id, title, sources, keywords = '' }: DrillSummary): string {
+  return [title, ...sources, keywords, id]
     .map((text) => (typeof text === 'string' ? text : `${text.en} ${text.zh}`))
     .join(' ')
     .toLowerCase();

@@ -1,4 +1,5 @@
 /** Form that starts a drill, with mode, operator, autopilot, seed and stabilization options. */
+
 import { Play } from 'lucide-react';
 import { type FormEvent, type ReactNode, useId, useState } from 'react';
 import type { DrillBriefing } from '#api/drills/drill-commands.ts';
@@ -12,6 +13,7 @@ import { CommandButton } from '../shared/commands/command-button.tsx';
 import { CommandError } from '../shared/commands/command-error.tsx';
 import { useOperations } from '../shared/context/operations-context.tsx';
 import { briefingRoute } from './catalogue-order.ts';
+import { ShellsOffNotice } from './course/taught-commands.tsx';
 import { EnginePicker } from './drill-engine.tsx';
 import { DrillText } from './drill-text.tsx';
 import { PracticeModePicker } from './practice-mode.tsx';
@@ -44,6 +46,11 @@ export function StartPanel(props: StartProps & { readonly onSetUp: () => void })
   return (
     <Panel title={t('start.title')}>
       <EngineChoice {...props} />
+      {summary.engines[0] === 'zookeeper' && (
+        <div className="px-3 pb-3 empty:hidden">
+          <ShellsOffNotice />
+        </div>
+      )}
       {summary.unavailable === undefined ? (
         <StartForm {...props} />
       ) : (

@@ -203,7 +203,7 @@ describe.skipIf(isZooKeeperMissing)('the routine', { tags: ['posix'], timeout: 1
     ];
     const shown = await serverWith({ '../../log/zookeeper.log': log.join('') }).type('readLog');
     expect(shown.split('\n').slice(2)).toEqual(
-      ['channel to 5', 'channel to 4', ':50089 as it has seen', 'LEADING', '4 kinds'].map((part) =>
+      ['LEADING', ':50089 as it has seen', 'channel to 4', 'channel to 5', '4 kinds'].map((part) =>
         expect.stringContaining(part),
       ),
     );

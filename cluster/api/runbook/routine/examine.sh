@@ -30,8 +30,8 @@ zk_log() (
       kind = $0; gsub(/.*\] - |[0-9][0-9a-f]+/, "", kind); newest[kind] = NR; text[kind] = $0
     }
     END {
-      for (kind in newest) { print newest[kind] ":" text[kind] | "sort -rn | head -n 20"; count++ }
-      close("sort -rn | head -n 20")
+      for (kind in newest) { print newest[kind] ":" text[kind] | "sort -n | tail -n 20"; count++ }
+      close("sort -n | tail -n 20")
       if (!isLog && !count) exit 1
       print count + 0 " kinds of messages"
     }' && exit

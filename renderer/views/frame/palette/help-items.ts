@@ -11,7 +11,8 @@ export function useHelpItems(): readonly PaletteItem[] {
   const group = 'palette.group.help';
   return [
     {
-      id: 'help manual documentation docs glossary 帮助 手册 文档 说明 术语表 词汇表',
+      id: 'help',
+      keywords: 'manual documentation docs glossary 帮助 手册 文档 说明 术语表 词汇表',
       group,
       icon: CircleHelp,
       label: t('help.title'),

@@ -13,6 +13,8 @@ export interface PaletteItem {
   readonly hint?: string;
   /** Shown like a hint, but not searched. */
   readonly detail?: string;
+  /** Searched, but not shown. */
+  readonly keywords?: string;
   readonly shortcut?: ShortcutName;
   /** The reason the item is disabled, if it is. */
   readonly blocked?: string | null;

@@ -115,9 +115,10 @@ function defaultItems(items: readonly PaletteItem[], recent: readonly string[]):
 function rankItems(items: readonly PaletteItem[], query: string): readonly PaletteItem[] {
   return items
     .flatMap((item) => {
-      // Label matches rank above matches on the hint or the English ID.
+      // Label matches rank above matches on the hint, the English ID or the keywords.
       const labelScore = fuzzyScore(query, item.label);
-      const score = labelScore ?? fuzzyScore(query, `${item.label} ${item.hint ?? ''} ${item.id}`);
+      const score =
+        labelScore ?? fuzzyScore(query, `${item.label} ${item.hint ?? ''} ${item.id} ${item.keywords ?? ''}`);
       if (score === null) return [];
       // A term ranks below a screen or a command whose label matches as well.
       return { item, score: score - (labelScore === null ? 4 : 0) - (item.detail === undefined ? 0 : 0.5) };

@@ -150,8 +150,9 @@ export function useDrillItems(): readonly PaletteItem[] {
   const language = useLanguage();
   const { navigate } = useOperations();
   const { query } = useQuery('drill.list', {});
-  return (query.last?.value ?? []).map(({ id, title, level }) => ({
+  return (query.last?.value ?? []).map(({ id, title, level, keywords = '' }) => ({
     id: `drill ${id}`,
+    keywords: `${textIn(keywords, 'en')} ${textIn(keywords, 'zh')}`,
     group: 'palette.group.drills',
     icon: Flag,
     label: t('palette.drill', { id, title: textIn(title, language) }),
