@@ -31,7 +31,8 @@ export interface LockQueue {
 
 /** The sequence number at the end of a name or a path, or null. */
 export function sequenceOf(name: string): number | null {
-  return /\d{10}$/.test(name) ? Number(name.slice(-sequenceDigits)) : null;
+  const digits = name.slice(-sequenceDigits);
+  return /^\d{10}$/.test(digits) ? Number(digits) : null;
 }
 
 export const isLease = (name: string): boolean =>

@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
 import { recordedFailure } from '#api/history/accounts.ts';
 import { accountMessages } from '#i18n/messages/account.en.ts';
-import { migrateFailure, migrateLanes } from './account.ts';
+import { migrateFailure, migrateLanes, withClientGroups } from './account.ts';
+import type { Mapping } from './mapping.ts';
 
-const migrate = (stored: unknown) => recordedFailure.parse(migrateFailure(stored));
+const migrate = (stored: unknown) =>
+  recordedFailure.parse(withClientGroups(migrateFailure(stored) as Mapping));
 
 const first = {
   id: 1,
@@ -49,6 +51,22 @@ it('keeps the three sentences of the first recordings, and claims no figure', ()
       opening: { headline: 'Member 1 was killed.', isResolved: false },
     },
   });
+});
+
+it('makes each client of an earlier account a group of its own', () => {
+  const { clientGroups, outstandingCount } = migrate({ ...first, account }).account;
+  expect(clientGroups).toMatchObject([
+    {
+      session: '7',
+      name: 'worker',
+      count: 1,
+      firstMembers: [1],
+      lastMembers: [2],
+      hasEnded: false,
+      text: 'It moved.',
+    },
+  ]);
+  expect(outstandingCount).toEqual({ count: 0, isLowerBound: true });
 });
 
 it('turns marks and the effects of the repair into events', () => {

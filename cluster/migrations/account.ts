@@ -4,7 +4,7 @@
  */
 import { openingMessages } from '#i18n/messages/opening.en.ts';
 import { repairMessages } from '#i18n/messages/repair.en.ts';
-import { isMapping, type Mapping } from './mapping.ts';
+import { changeMapping, isMapping, type Mapping } from './mapping.ts';
 
 const fieldsOf = (value: unknown): Mapping => (isMapping(value) ? value : {});
 const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
@@ -94,4 +94,20 @@ function severityOf({ sessionsLost, writesStopped }: Mapping, hasLostData: boole
 /** `engine` is that of the report that holds the lanes. */
 export function migrateLanes(stored: unknown, engine: unknown): unknown {
   return isMapping(stored) ? { engine, ...stored } : stored;
+}
+
+/** Each client is a group of its own, and the list of outstanding items is all that is known of their number. */
+export function withClientGroups(failure: Mapping): Mapping {
+  const account = changeMapping(failure['account'], (facts) => ({
+    ...facts,
+    clientGroups: recordsOf(facts['clients']).map(({ firstMember, lastMember, end, ...client }) => ({
+      ...client,
+      count: 1,
+      firstMembers: [firstMember],
+      lastMembers: [lastMember],
+      hasEnded: end !== null,
+    })),
+    outstandingCount: { count: listOf(facts['outstanding']).length, isLowerBound: true },
+  }));
+  return { ...failure, account };
 }

@@ -1,6 +1,6 @@
 /** The formats of a recording. The number in its header also applies to its parts. */
 import { applyJsonDiff, diffJson, type JsonDiff } from '#base/json-diff.ts';
-import { migrateFailure } from './account.ts';
+import { migrateFailure, withClientGroups } from './account.ts';
 import { changeItems, changeMapping, type Mapping } from './mapping.ts';
 import type { StoredKind } from './migrate.ts';
 import { withPresentNames } from './stored-names.ts';
@@ -12,6 +12,11 @@ export const recordingHeaderKind: StoredKind = {
       changeMapping(withPresentNames(header), (fields) => ({
         ...fields,
         failures: changeItems(fields['failures'] ?? [], migrateFailure),
+      })),
+    (header) =>
+      changeMapping(header, (fields) => ({
+        ...fields,
+        failures: changeItems(fields['failures'], withClientGroups),
       })),
   ],
 };
@@ -36,4 +41,6 @@ function migratePart({ first, changes, ...others }: Mapping): unknown {
   }));
 }
 
-export const recordingPartKind: StoredKind = { migrations: [(part) => changeMapping(part, migratePart)] };
+export const recordingPartKind: StoredKind = {
+  migrations: [(part) => changeMapping(part, migratePart), (part) => part],
+};

@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { displayText } from '../display-text.ts';
 import { znodePath } from '../tree/znode.ts';
-import { observedClient, outstandingItem, sessionEnd } from './observed-sessions.ts';
+import { observedClient, outstandingCount, outstandingItem, sessionEnd } from './observed-sessions.ts';
 import { recordedRun } from './recording.ts';
 import { accountOpening, repairActor } from './timeline.ts';
 
@@ -72,6 +72,23 @@ const affectedClient = observedClient.extend({
   outcome: displayText,
 });
 export type AffectedClient = z.infer<typeof affectedClient>;
+
+/** An account counts this many affected sessions. */
+export const affectedClientsMax = 10_000;
+
+/** The affected clients that have had the same experience. */
+const clientGroup = affectedClient
+  .pick({ name: true, withoutServiceMs: true, isUpperBound: true, text: true, outcome: true })
+  .extend({
+    count: z.number(),
+    /** Null if there are several. */
+    session: z.string().nullable(),
+    firstMembers: z.array(z.number()).readonly(),
+    lastMembers: z.array(z.number()).readonly(),
+    /** The failure has ended their sessions. */
+    hasEnded: z.boolean(),
+  });
+export type ClientGroup = z.infer<typeof clientGroup>;
 
 const dataChange = z.object({
   /** `count` is that of the lost writes, the deleted znodes or the entries that `member` has discarded. */
@@ -164,8 +181,11 @@ const accountFacts = z.object({
   /** The first of `clientCount` affected clients. */
   clients: z.array(affectedClient).readonly(),
   clientCount: z.number(),
+  /** The same clients in groups. The first groups can have clients that `clients` leaves out. */
+  clientGroups: z.array(clientGroup).readonly(),
   /** The first of the items that have not come back. */
   outstanding: z.array(outstandingItem).readonly(),
+  outstandingCount,
   hasUndismissedLoss: z.boolean(),
   /** The failure lasts, or some of its effects are not known yet. */
   isChanging: z.boolean(),
@@ -215,6 +235,7 @@ export const accountCommands = {
       /** The reasons against a recovery, other than the outstanding items. */
       obstacles: z.array(displayText).readonly(),
       outstanding: z.array(outstandingItem).readonly(),
+      outstandingCount,
       /** The connected sessions of applications, and what they own and watch in the subtree. */
       present: z.object({ sessions: z.number(), ephemerals: z.number(), watches: z.number() }),
       /** These do not fail the check, but show that the applications may not have recovered. */

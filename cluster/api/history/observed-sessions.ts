@@ -46,6 +46,10 @@ export const outstandingItem = z.object({
 });
 export type OutstandingItem = z.infer<typeof outstandingItem>;
 
+/** The number of all items, of which a list has the first. */
+export const outstandingCount = z.object({ count: z.number(), isLowerBound: z.boolean() });
+export type OutstandingCount = z.infer<typeof outstandingCount>;
+
 const memberClients = z.object({
   member: z.number(),
   total: z.number(),

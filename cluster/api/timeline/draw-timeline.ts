@@ -2,6 +2,7 @@
  * Draws a timeline. The console passes React's `createElement`, and a saved report a function that writes HTML, so
  * both get the same elements. `lane-style.ts` has their classes.
  */
+import { divideLabel } from './distinct-label.ts';
 import {
   isInterruption,
   labelWidth,
@@ -56,13 +57,17 @@ export function drawIcon<Element>(h: CreateElement<Element>, icon: IconName): El
 }
 
 export function drawNames<Element>(h: CreateElement<Element>, { lanes }: TimelineData): readonly Element[] {
-  return lanes.map(({ key, name }, index) =>
-    h(
+  const names = lanes.map(({ name }) => name);
+  return lanes.map(({ key, name, group }, index) => {
+    const { head, distinct, tail } = divideLabel(name, group === 'client' ? names : []);
+    return h(
       'div',
       { key, title: name, className: rowClass(lanes, index) },
-      h('span', { className: 'ln-text' }, name),
-    ),
-  );
+      h('span', { className: 'ln-text' }, head),
+      distinct === '' ? null : h('span', { className: 'ln-distinct' }, distinct),
+      tail === '' ? null : h('span', { className: 'ln-text' }, tail),
+    );
+  });
 }
 
 /** Explains the styles that occur. */

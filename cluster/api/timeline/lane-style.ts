@@ -90,6 +90,8 @@ margin-top:2px}
 .ln-row.ln-first{margin-top:5px}
 .ln-names .ln-row{font-size:.75rem;line-height:.875rem;color:var(--ink-2)}
 .ln-text{overflow:hidden;text-overflow:ellipsis;white-space:nowrap}
+.ln-names span{white-space:pre}
+.ln-distinct{flex-shrink:0}
 .ln-icon{width:.75rem;height:.75rem;flex-shrink:0;fill:none;stroke:currentcolor;stroke-width:2.4;stroke-linecap:round;
 stroke-linejoin:round}
 .ln-span{position:absolute;inset-block:0;display:flex;align-items:center;justify-content:center;gap:.25rem;

@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CommandOutput } from '#api/commands.ts';
-import type { OutstandingItem } from '#api/history/observed-sessions.ts';
+import { outstandingLines } from '#api/history/outstanding-lines.ts';
 import { withoutTrailingSlash } from '#base/path.ts';
 import { ok } from '#base/result.ts';
 import { countText } from '../shared/count-text.ts';
@@ -11,7 +11,6 @@ import { exitCodes, formatOf, printResult } from '../shared/outcome.ts';
 import { shown } from '../shared/wording.ts';
 
 const pollMs = 200;
-const itemsListedMax = 5;
 
 export type CheckOptions = InstanceOptions & { readonly timeout?: number; readonly path?: string };
 
@@ -36,17 +35,12 @@ export function checkRecovery({
   });
 }
 
-/** Items with the same advice are listed together, and followed by it. Many of them take one line. */
-export function outstandingLines(items: readonly OutstandingItem[]): readonly string[] {
-  return [...new Set(items.map(({ advice }) => shown(advice)))].flatMap((advice) => {
-    const texts = items.filter((item) => shown(item.advice) === advice).map(({ text }) => shown(text));
-    const more = `${texts[0]} At least ${texts.length - 1} more are missing in this way; --json lists them.`;
-    return [...(texts.length > itemsListedMax ? [more] : texts), `  ${advice}`];
-  });
+export function missingLines(items: Parameters<typeof outstandingLines>[0]): readonly string[] {
+  return outstandingLines(items).map(({ text, isAdvice }) => `${isAdvice ? '  ' : ''}${shown(text)}`);
 }
 
 function checkText(
-  { isRecovered, obstacles, outstanding, present, notes, scope }: CommandOutput<'account.check'>,
+  { isRecovered, obstacles, present, notes, scope, ...items }: CommandOutput<'account.check'>,
   path: string,
 ): string {
   const subtree = path === '/' ? '' : ` in ${path}`;
@@ -56,7 +50,7 @@ function checkText(
     notes.length === 0 ? `Recovered: ${passed}.` : `Muster cannot confirm a recovery, although ${passed}:`;
   return [
     isRecovered ? headline : `Not recovered${subtree}:`,
-    ...[...obstacles, ...outstandingLines(outstanding), ...notes].map((line) => `  ${shown(line)}`),
+    ...[...obstacles, ...missingLines(items), ...notes].map((line) => `  ${shown(line)}`),
     [...scope, ...(present.sessions === 0 ? [] : [`The connected applications have ${holdings}${subtree}.`])]
       .map(shown)
       .join(' '),

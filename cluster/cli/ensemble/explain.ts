@@ -1,18 +1,19 @@
 /** `explain`: prints what a failure of the local ensemble did to the service, the data and the clients. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { DataChange, FailureAccount, FailureSummary } from '#api/history/accounts.ts';
+import type { ClientGroup, DataChange, FailureAccount, FailureSummary } from '#api/history/accounts.ts';
 import type { AccountOpening, Lanes } from '#api/history/timeline.ts';
 import { durationText } from '#base/duration-text.ts';
 import { hexId } from '#base/ids.ts';
 import { ok } from '#base/result.ts';
 import { clockTime } from '#base/timestamp.ts';
 import { accountMessages } from '#i18n/messages/account.en.ts';
+import { countText } from '../shared/count-text.ts';
 import { withInstance, withPracticeOptions } from '../shared/instance-client.ts';
 import { integerParser, parseDuration } from '../shared/option-values.ts';
 import { formatOf, printResult } from '../shared/outcome.ts';
 import { muster, shown } from '../shared/wording.ts';
-import { type CheckOptions, checkRecovery, outstandingLines } from './explain-check.ts';
+import { type CheckOptions, checkRecovery, missingLines } from './explain-check.ts';
 import { dataOption, nextStepLines, readNextStep, stepJson } from './next-step.ts';
 import { laneLines } from './timeline-text.ts';
 
@@ -105,7 +106,8 @@ function accountBlocks(
   lanes: Lanes | undefined,
   options: Options,
 ): readonly (readonly string[])[] {
-  const { summary, endedAtMs, data, clients, clientCount, events } = account;
+  const { summary, endedAtMs, data, clientGroups, clientCount, events } = account;
+  const unlisted = clientGroups.reduce((left, { count }) => left - count, clientCount);
   const section = (title: string, lines: readonly string[]) =>
     lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)];
   const period =
@@ -121,25 +123,25 @@ function accountBlocks(
       ...repairLines(summary),
     ]),
     section('Timeline', lanes === undefined ? [] : laneLines(lanes)),
-    section('Not recovered', outstandingLines(account.outstanding)),
+    section('Not recovered', missingLines(account)),
     section(
       'Data',
       data.flatMap((change) => changeLines(change, options)),
     ),
     section('Clients', [
-      ...clients.map(
-        ({ name, session, text }) =>
-          `${shown(shown(name).includes(hexId(session)) ? name : `${shown(name)} (${hexId(session)})`)}: ${shown(text)}`,
-      ),
-      ...(clientCount > clients.length
-        ? [`${clientCount - clients.length} more clients were affected.`]
-        : []),
+      ...clientGroups.map(clientLine),
+      ...(unlisted > 0 ? [`${countText(unlisted, 'more client was', 'more clients were')} affected.`] : []),
     ]),
     section(
       'Events',
       events.map((event) => `${clockTime(event.atMs)}  ${shown(event.text)}`),
     ),
   ];
+}
+
+function clientLine({ name, session, text }: ClientGroup): string {
+  const id = session === null || shown(name).includes(hexId(session)) ? '' : ` (${hexId(session)})`;
+  return `${shown(name)}${id}: ${shown(text)}`;
 }
 
 function openingLines({ reason, state, otherLosses }: AccountOpening): readonly string[] {

@@ -1,6 +1,7 @@
 /** Draws the lanes of a timeline with one character for each interval. */
 
 import type { ClientSpan, Lanes, MemberSpan, TimeRange, WriteSpan } from '#api/history/timeline.ts';
+import { shortenLabel } from '#api/timeline/distinct-label.ts';
 import { durationText } from '#base/duration-text.ts';
 import { clockTime } from '#base/timestamp.ts';
 import { shown } from '../shared/wording.ts';
@@ -9,7 +10,7 @@ type Glyph = readonly [character: string, meaning: string];
 type Row = readonly [name: string, spans: readonly (TimeRange & { readonly glyph: Glyph })[]];
 
 const columns = 56;
-const nameLengthMax = 18;
+const nameLengthMax = 20;
 
 /** An interval shows the last of these that occurs in it, so that a short stop is not lost. */
 const glyphs = {
@@ -48,11 +49,15 @@ const clientGlyph = ({ state, isSlow, lock }: ClientSpan) =>
 
 export function laneLines({ fromMs, toMs, writes, members, clients, marks }: Lanes): readonly string[] {
   if (toMs <= fromMs) return [];
+  const names = clients.map(({ name }) => shown(name));
   const row = <Span extends TimeRange>(
     name: string,
     spans: readonly Span[],
     glyphOf: (span: Span) => Glyph,
-  ): Row => [name.slice(0, nameLengthMax), spans.map((span) => ({ ...span, glyph: glyphOf(span) }))];
+  ): Row => [
+    shortenLabel(name, names, nameLengthMax),
+    spans.map((span) => ({ ...span, glyph: glyphOf(span) })),
+  ];
   const instants = marks.flatMap(({ kind, atMs }) =>
     kind === 'fault' || kind === 'repair' ? { kind, fromMs: atMs, toMs: atMs + 1 } : [],
   );

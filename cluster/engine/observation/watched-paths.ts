@@ -26,7 +26,7 @@ const firedBits: Readonly<Record<WatchEvent['kind'], number>> = {
   nodeChildrenChanged: watchBits.children,
   nodeDeleted: watchBits.data | watchBits.children,
 };
-const pathsMax = 100_000;
+export const watchedPathsMax = 100_000;
 const pathsReportedMax = 20;
 
 export class WatchedPaths {
@@ -65,7 +65,7 @@ export class WatchedPaths {
   }
 
   #add(path: string, added: number): void {
-    if (this.#bitsByPath.size >= pathsMax) return;
+    if (this.#bitsByPath.size >= watchedPathsMax) return;
     this.#changed.add(path);
     this.#bitsByPath.set(path, ((this.#bitsByPath.get(path) ?? 0) & watchBits.any) | added);
   }

@@ -24,6 +24,11 @@ export const clientRecoveryMessages = defineMessages('clientRecovery', {
     'Session {session} got no reply when it created {first} in {path}, and then created {second}. If that path is a lock, the session is queued behind its own znode.',
   ownLockAdvice:
     'Put a unique id in the name, and look for it among the children before repeating a create after ConnectionLoss.',
+  moreMissing: { one: '1 more item is missing.', other: '{count} more items are missing.' },
+  atLeastMoreMissing: {
+    one: 'At least 1 more item is missing.',
+    other: 'At least {count} more items are missing.',
+  },
   notRecovered: 'Not recovered: {paths}.',
   inPlaceOf: '{successor} in place of {path}',
   replaced: 'A lost ephemeral znode may be back under another path, which Muster cannot verify: {pairs}.',

@@ -24,6 +24,8 @@ export const clientRecovery: Translation<typeof clientRecoveryMessages> &
   duplicate:
     '会话 {session} 在 {path} 中创建 {first} 时没有收到响应，随后又创建了 {second}。如果该路径是锁，该会话就排在了自己的 znode 之后。',
   ownLockAdvice: '请在名称中加入唯一标识，并在 ConnectionLoss 之后重试创建前，先在子节点中查找它。',
+  moreMissing: '另有 {count} 项尚未恢复。',
+  atLeastMoreMissing: '另有至少 {count} 项尚未恢复。',
   notRecovered: '尚未恢复：{paths}。',
   inPlaceOf: '{successor} 代替了 {path}',
   replaced: '丢失的临时 znode 可能已在另一路径下恢复，Muster 无法核实：{pairs}。',

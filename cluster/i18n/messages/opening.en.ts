@@ -28,6 +28,10 @@ export const openingMessages = defineMessages('opening', {
     other: '{client} lost its session and the ephemeral znodes {paths}.',
   },
   lostSessions: { one: '{clients} lost its session.', other: '{clients} lost their sessions.' },
+  lostLocksToo: {
+    one: '{clients} also lost its session and a lock.',
+    other: '{clients} also lost their sessions and locks.',
+  },
   lostOwnSessions: {
     one: "1 of Muster's clients lost its session.",
     other: "{count} of Muster's clients lost their sessions.",

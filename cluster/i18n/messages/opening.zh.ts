@@ -20,6 +20,7 @@ export const opening: Translation<typeof openingMessages> = {
   lostLock: '{client} 丢失了会话和锁 {paths}。',
   lostZnodes: '{client} 丢失了会话和临时节点 {paths}。',
   lostSessions: '{clients} 丢失了会话。',
+  lostLocksToo: '{clients} 也丢失了会话和锁。',
   lostOwnSessions: '{count} 个内置客户端丢失了会话。',
   recoveredLate: '某应用丢失了 {paths} 上的监听或节点，稍后才恢复。',
   stopped: '写入中断了 {duration}。',

@@ -12,8 +12,9 @@ import { shortList } from '../client-history/session-text.ts';
 
 /** Further applications are only listed by their names. */
 const lossesDetailedMax = 4;
+const locksDetailedMax = 10;
 
-const isOwn = ({ role }: ObservedSession) => role === 'workload' || role === 'load';
+export const isOwn = ({ role }: ObservedSession) => role === 'workload' || role === 'load';
 
 /** The names of the applications, and the number of Muster's own clients. */
 export function nameClients(sessions: readonly ObservedSession[]): DisplayText {
@@ -32,12 +33,20 @@ export function sessionLosses(
 ): readonly Consequence[] {
   const applications = ended.filter((session) => !isOwn(session));
   const holdings = [...applications.flatMap(lostLocks), ...applications.flatMap(lostZnodes)];
-  const detailed = holdings.filter(({ isLock }, index) => isLock || index < lossesDetailedMax);
-  const rest = applications.filter((session) => !detailed.some((it) => it.session === session));
+  const detailed = holdings.filter(
+    ({ isLock }, index) => index < (isLock ? locksDetailedMax : lossesDetailedMax),
+  );
+  const holders = holdings.slice(locksDetailedMax).flatMap(({ session, isLock }) => (isLock ? session : []));
+  const named = new Set([...detailed.map(({ session }) => session), ...holders]);
+  const rest = applications.filter((session) => !named.has(session));
   const own = ended.filter(isOwn);
   const names = uniqueTexts(rest.map(({ name }) => name));
   return [
     ...detailed,
+    ...holders.slice(0, 1).map((session) => ({
+      session,
+      text: messages.lostLocksToo({ clients: nameClients(holders), count: holders.length }),
+    })),
     ...rest.slice(0, 1).map((session) => ({
       session,
       text: messages.lostSessions({ clients: shortList(names), count: names.length }),

@@ -1,6 +1,6 @@
 /** What each client went through during one failure. */
 
-import type { AffectedClient, FailureSummary } from '#api/history/accounts.ts';
+import { affectedClientsMax, type FailureSummary } from '#api/history/accounts.ts';
 import { durationText } from '#base/duration-text.ts';
 import { notableWaitMs, type WaitStart } from '#engine/observation/traffic-report.ts';
 import { isContender } from '#features/shared/inspect/session-name.ts';
@@ -11,15 +11,12 @@ import {
   isDisconnected,
   type ObservedSession,
 } from '../client-history/session-history.ts';
-import { endText, shortList } from '../client-history/session-text.ts';
+import { shortList } from '../client-history/session-text.ts';
 import type { Delay } from './client-consequences.ts';
+import { groupClients, heldLocks, type Impact, impactText, type Row, waitText } from './client-groups.ts';
 
-const sessionsMax = 10_000;
 /** Each check can read every session. */
 const returnsCheckedMax = 50;
-
-type Impact = Omit<AffectedClient, 'session' | 'name' | 'role' | 'text' | 'outcome'>;
-type Row = Impact & { readonly session: ObservedSession };
 
 /** A session that is currently without service, and the start of that wait. */
 export interface Wait {
@@ -162,6 +159,7 @@ export class ClientImpact {
     return {
       delays,
       clients,
+      clientGroups: groupClients(rows, count),
       clientCount: rows.length,
       answer: rows.length === 0 ? unaffected : summarize(rows),
     };
@@ -183,7 +181,8 @@ export class ClientImpact {
   }
 
   #set(session: ObservedSession, impact: Impact): void {
-    if (this.#impacts.size < sessionsMax || this.#impacts.has(session)) this.#impacts.set(session, impact);
+    if (this.#impacts.size < affectedClientsMax || this.#impacts.has(session))
+      this.#impacts.set(session, impact);
   }
 }
 
@@ -192,9 +191,6 @@ function withWait(impact: Impact, start: WaitStart | null, toMs: number): Impact
   return { ...impact, withoutServiceMs: toMs - start.fromMs, isUpperBound: start.isUpperBound };
 }
 
-const heldLocks = ({ end }: Pick<Impact, 'end'>) =>
-  end?.loss?.locks.flatMap(({ path, wasHeld }) => (wasHeld ? path : [])) ?? [];
-
 /** Applications come first, and among them those that have lost most. */
 function byImportance(a: Row, b: Row): number {
   const rank = (row: Row) =>
@@ -202,26 +198,6 @@ function byImportance(a: Row, b: Row): number {
     Number(row.end !== null) +
     Math.min(1, heldLocks(row).length);
   return rank(b) - rank(a) || b.withoutServiceMs - a.withoutServiceMs;
-}
-
-function waitText({ withoutServiceMs, isUpperBound }: Impact): DisplayText {
-  const duration = durationText(withoutServiceMs);
-  return isUpperBound ? messages.atMost({ duration }) : duration;
-}
-
-function impactText(impact: Impact): DisplayText {
-  const { firstMember: from, lastMember: to, reconnections, withoutServiceMs, isWaiting, end } = impact;
-  const sentences: DisplayText[] = [];
-  if (reconnections > 0)
-    sentences.push(from === to ? messages.reconnected({ to }) : messages.moved({ from, to }));
-  if (end !== null) sentences.push(endText(end));
-  if (isWaiting) sentences.push(messages.isWaiting);
-  if (withoutServiceMs > 0)
-    sentences.push(
-      (end === null ? messages.longestWait : messages.longestWaitBefore)({ duration: waitText(impact) }),
-    );
-  if (end === null && !isWaiting) sentences.push(messages.keptSession);
-  return joinText(sentences, ' ');
 }
 
 function summarize(rows: readonly Row[]): DisplayText {
@@ -239,7 +215,7 @@ function summarize(rows: readonly Row[]): DisplayText {
       ...counted(messages.someWaiting, ({ isWaiting }) => isWaiting),
       ...counted(messages.someMoved, ({ firstMember, lastMember }) => firstMember !== lastMember),
       ...(longest.withoutServiceMs === 0 ? [] : [messages.longestOfAll({ duration: waitText(longest) })]),
-      ...(rows.length < sessionsMax ? [] : [messages.tooManyClients({ count: sessionsMax })]),
+      ...(rows.length < affectedClientsMax ? [] : [messages.tooManyClients({ count: affectedClientsMax })]),
     ],
     ' ',
   );

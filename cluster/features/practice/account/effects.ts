@@ -72,7 +72,7 @@ export class Effects {
       removed: (item, hasReturned) => {
         for (const { recovery } of failures.all()) recovery.remove(item, hasReturned);
       },
-      replaced: (item, successor) => this.#failureAt(item.fromMs)?.recovery.replace(item, successor),
+      replaced: (item, successor) => this.#failureAt(item.loss.fromMs)?.recovery.replace(item, successor),
     });
     this.#losses = new LossCheck(source, this.clients);
     this.#deletions = new Deletions(source, this.clients);
@@ -86,6 +86,7 @@ export class Effects {
   explain(failure: Failure, { count, comparison, isPaused }: ExplainOptions): FailureAccount {
     const waiting = this.#waitingIn(failure, isPaused);
     const isChecked = failure.endedAtMs !== null || this.#losses.isChecked(this.#source.view());
+    const { missing } = this.clients.recovery;
     return failure.explain({
       nowMs: this.#source.nowMs(),
       waiting,
@@ -94,6 +95,8 @@ export class Effects {
         this.#serverReads > 0 ||
         (failure === this.#failures.all().at(-1) &&
           (this.clients.recovery.mayChange || failure.workload.isObserving)),
+      // Without an overflow, only the latest failure can still get further items.
+      mayLackItems: missing.isIncomplete || (missing.hasPending && failure === this.#failures.all().at(-1)),
       count,
       comparison,
       hasReturned: (path, sinceMs) => this.#hasReturned(path, sinceMs),
@@ -141,20 +144,23 @@ export class Effects {
   dismiss(failure: Failure): void {
     const { missing } = this.clients.recovery;
     failure.dismiss();
-    missing.discard((item) => failure.recovery.has(item) || this.#failureAt(item.fromMs) === failure);
+    missing.discard(
+      ({ fromMs }, item) =>
+        (item !== undefined && failure.recovery.has(item)) || this.#failureAt(fromMs) === failure,
+    );
     for (const [lock, times] of missing.leftLocks)
       if (times.some((fromMs) => this.#failureAt(fromMs) === failure)) missing.leftLocks.delete(lock);
     for (const [path, { fromMs }] of missing.replacements)
       if (this.#failureAt(fromMs) === failure) missing.replacements.delete(path);
-    if (missing.all.length === 0) missing.isIncomplete = false;
+    if (missing.size === 0) missing.isIncomplete = false;
   }
 
   #addOutstanding(item: MissingItem): void {
     const failure =
-      this.#failureAt(item.fromMs) ??
+      this.#failureAt(item.loss.fromMs) ??
       this.#failures.addCause({
         kind: 'symptom',
-        atMs: item.fromMs,
+        atMs: item.loss.fromMs,
         members: [],
         text: () => clientRecoveryMessages.reconnectionCause,
       });

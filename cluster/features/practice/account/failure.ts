@@ -7,6 +7,7 @@ import { durationText } from '#base/duration-text.ts';
 import type { RecordedStep } from '#engine/observation/observed-step.ts';
 import { openAccount } from '#features/shared/timeline/opening.ts';
 import { type DisplayText, joinText } from '#i18n/message.ts';
+import { accountMessages } from '#i18n/messages/account.en.ts';
 import { openingMessages } from '#i18n/messages/opening.en.ts';
 import { repairMessages } from '#i18n/messages/repair.en.ts';
 import { timelineMessages } from '#i18n/messages/timeline.en.ts';
@@ -57,6 +58,8 @@ interface Present {
   readonly isChecked: boolean;
   /** Logs are still being read, or clients may still react. */
   readonly isIncomplete: boolean;
+  /** Further items may be missing, which Muster does not follow or has not confirmed yet. */
+  readonly mayLackItems: boolean;
   /** The limit of the lists of clients. */
   readonly count: number;
   /** The number of active faults. */
@@ -109,6 +112,7 @@ export class Failure {
   #isRepaired = false;
   #answer: DisplayText | null = null;
   #dismissedLosses = 0;
+  #omittedCauses = 0;
 
   constructor(
     start: Pick<Failure, 'id' | 'leaderBefore' | 'clockOffsetMs'> & {
@@ -212,7 +216,10 @@ export class Failure {
     const { id, atMs, endedAtMs } = this;
     const isOver = endedAtMs !== null;
     const { answer: impact, delays, ...affected } = this.clients.describe(now);
-    const { outstanding, sentences, missing, replaced } = this.recovery.describe(now.count);
+    const { outstanding, outstandingCount, sentences, missing, replaced } = this.recovery.describe(
+      now.count,
+      { isLowerBound: now.mayLackItems },
+    );
     const answer = this.experimentAnswer ?? this.#answerWith(delays);
     const { writesLost, losses, notes } = this.data.summarize({ isChecked: isOver || now.isChecked });
     const state = isOver ? null : describeState(this.#view);
@@ -252,6 +259,7 @@ export class Failure {
         data: this.data.changes(now.count),
         ...affected,
         outstanding,
+        outstandingCount,
         hasUndismissedLoss: this.hasUndismissedLoss,
         isChanging:
           !isOver ||
@@ -266,12 +274,12 @@ export class Failure {
     const { fromMs } = this.period(now.nowMs);
     const range = { fromMs, toMs: Math.max(fromMs, this.#observedAtMs) + 1 };
     const cause = headlineOf(this.#causes);
-    const { missing, returned } = this.recovery.describe(0);
+    const { missing, returned } = this.recovery.describe(0, { isLowerBound: now.mayLackItems });
     const lost = sessionLosses(
       this.clients.ended,
       (member) => this.affects(member) || this.outcome.stops.length > 0,
     );
-    const late = returned.length === 0 ? [] : [openingMessages.recoveredLate({ paths: shortList(returned) })];
+    const late = returned === null ? [] : [openingMessages.recoveredLate({ paths: returned })];
     // The states of the members explain an absence and a partition. Any other effect needs its cause.
     const needsCause = this.#causes.some(
       ({ kind, fault }) => kind === 'damage' || (fault !== undefined && !isCutKind(fault.kind)),
@@ -358,7 +366,10 @@ export class Failure {
     );
     // Under load, a working follower also receives some entries late.
     const notes = this.synchronizations.notes.filter(({ member }) => this.affects(member));
-    const data = [...notes, ...(this.verdict === null ? [] : [this.verdict])].map(
+    const count = this.#omittedCauses + this.repairs.omitted + this.elections.omitted + this.events.omitted;
+    const omission =
+      count === 0 ? [] : [{ atMs: this.#observedAtMs, text: accountMessages.eventsOmitted({ count }) }];
+    const data = [...notes, ...omission, ...(this.verdict === null ? [] : [this.verdict])].map(
       ({ atMs, text }) => ({ kind: 'data', atMs, text }) as const,
     );
     return [...causes, ...repairs, ...elections, ...this.events.events, ...data].sort(
@@ -408,8 +419,9 @@ export class Failure {
       for (const id of cause.members) this.#affected.add(id);
       this.marks.add(markOfCause(cause, describeCause(cause)));
     }
-    if (this.#causes.length < causesMax && (isObserved || isNewSymptom(cause, this.#causes)))
-      this.#causes.push(cause);
+    if (!isObserved && !isNewSymptom(cause, this.#causes)) return;
+    if (this.#causes.length < causesMax) this.#causes.push(cause);
+    else this.#omittedCauses += 1;
   }
 
   /** Returns whether the fault belongs to the previous cut. Otherwise it is the next cause, and begins a cut. */

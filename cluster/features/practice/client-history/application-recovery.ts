@@ -14,7 +14,7 @@ import { take } from '#base/take.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { clientRecoveryMessages as messages } from '#i18n/messages/client-recovery.en.ts';
 import type { ClientSource } from './client-source.ts';
-import { type MissingItem, missingItemsMax, type TableHost } from './item-table.ts';
+import { describeItem, type MissingItem, missingItemsMax, type TableHost } from './item-table.ts';
 import { MissingItems } from './missing-items.ts';
 import { hasRecovered, reactionMs, retryMs, settlingMs } from './recovery-rules.ts';
 import type { ObservedSession, SessionHistory } from './session-history.ts';
@@ -52,21 +52,24 @@ export class ApplicationRecovery {
 
   /** A client may still react to what has happened. */
   get mayChange(): boolean {
-    return this.#source.nowMs() - this.#disturbedAtMs < retryMs || this.missing.all.length > 0;
+    return (
+      this.#source.nowMs() - this.#disturbedAtMs < retryMs || this.missing.size > 0 || this.missing.hasBacklog
+    );
   }
 
   /** Call after each change of the ensemble's view. */
   update(view: EnsembleView): void {
     const nowMs = this.#source.nowMs();
-    if (nowMs < this.#updateDueMs || this.#source.isDrill) return;
+    this.missing.proceed();
+    if (nowMs < this.#updateDueMs || this.#source.isDrill || this.missing.hasBacklog) return;
     this.#updateDueMs = nowMs + updatePeriodMs;
     const isServing = isEnsembleServing(view);
-    const pending = this.missing.all.filter(({ isOutstanding }) => !isOutstanding);
+    this.missing.replaceWatches();
+    const { pending } = this.missing;
     const faults = pending.length === 0 ? [] : this.#source.activeFaults();
     for (const item of pending)
       if (!isServing || faults.some((fault) => blocksClient(fault, item))) item.waitedFromMs = nowMs;
     if (!isServing || pending.length + this.missing.unread.size === 0) return;
-    this.missing.replaceWatches();
     this.#updateDueMs = Number.POSITIVE_INFINITY;
     this.#source.run(async () => {
       try {
@@ -83,7 +86,8 @@ export class ApplicationRecovery {
     const { health, engine } = this.#source.view();
     const { live, ephemerals } = this.#sessions();
     const applications = live.filter(({ role }) => role === 'application');
-    const items = this.missing.all.filter(({ description }) => isWithin(description.path, path));
+    this.missing.replaceWatches();
+    const items = this.missing.all.filter(({ loss }) => isWithin(loss.path, path));
     const disconnected = applications.filter(
       ({ id, connection, watched }) =>
         connection.closedAtMs !== null &&
@@ -106,14 +110,20 @@ export class ApplicationRecovery {
     );
     const neededMs = settlingMs({ mayRetry });
     const sinceDisturbanceMs = this.#source.nowMs() - this.#disturbedAtMs;
-    const isEarly = sinceDisturbanceMs < neededMs;
-    if (isEarly && obstacles.length === 0 && !items.some(({ isOutstanding }) => isOutstanding))
+    const isEarly = sinceDisturbanceMs < neededMs || this.missing.hasBacklog;
+    if (isEarly && obstacles.length === 0 && items.every((item) => this.missing.isPending(item)))
       obstacles.push(messages.reacting({ duration: durationText(neededMs) }));
     return {
       isRecovered:
-        obstacles.length === 0 && hasRecovered({ missing: items.length, sinceDisturbanceMs, mayRetry }),
+        obstacles.length === 0 &&
+        !this.missing.hasBacklog &&
+        hasRecovered({ missing: items.length, sinceDisturbanceMs, mayRetry }),
       obstacles,
-      outstanding: items.slice(0, itemsAtOnceMax).map(({ description }) => description),
+      outstanding: items.slice(0, itemsAtOnceMax).map(describeItem),
+      outstandingCount: {
+        count: items.length,
+        isLowerBound: this.missing.isIncomplete || this.missing.hasBacklog,
+      },
       ...this.#evidence(path, applications),
       scope: [
         messages.observed({ count: applications.length }),
@@ -128,7 +138,10 @@ export class ApplicationRecovery {
     const connected = applications.filter(({ connection }) => connection.closedAtMs === null);
     const inSubtree = (paths: Iterable<string>) => [...paths].filter((it) => isWithin(it, path));
     const owned = connected.flatMap(({ id }) => inSubtree(ephemerals.pathsOf(id)));
-    const watches = connected.flatMap(({ watched }) => inSubtree(watched.keys())).length;
+    const watches = connected.reduce(
+      (sum, { watched }) => sum + (path === rootPath ? watched.size : inSubtree(watched.keys()).length),
+      0,
+    );
     const queues = new Set([...ephemerals.all].map((znode) => parentPath(znode.path)));
     const locks = inSubtree(this.missing.leftLocks.keys());
     const replacements = [...this.missing.replacements]
@@ -142,7 +155,7 @@ export class ApplicationRecovery {
       present: { sessions: connected.length, ephemerals: owned.length, watches },
       notes: [
         ...(connected.length === 0 ? [messages.noApplication] : []),
-        ...replacementsText(replacements),
+        ...replacementsText(new Map(replacements)),
         ...note(
           messages.freeLocks,
           locks.filter((lock) => !queues.has(lock)),
@@ -158,24 +171,23 @@ export class ApplicationRecovery {
   /** Compares the items whose time is over with the leader's tree, which also has the writes that Muster has not seen. */
   async #confirm(): Outcome<null> {
     const untilMs = this.#source.nowMs() - reactionMs;
-    const due = this.missing.all
-      .filter((item) => !item.isOutstanding && item.waitedFromMs <= untilMs)
-      .slice(0, itemsAtOnceMax);
-    for (const { description } of due)
-      if (description.kind === 'ownLock') this.missing.unread.add(description.session);
+    const due = this.missing.pending.filter(({ waitedFromMs }) => waitedFromMs <= untilMs);
+    for (const { loss } of due) if (loss.kind === 'ownLock') this.missing.unread.add(loss.session);
     const sessions = take(this.missing.unread, sessionsListedMax);
     for (const id of sessions) this.missing.unread.delete(id);
     const read = sessions.length === 0 ? ok(null) : await this.#readSessions(sessions);
     if (!read.ok) for (const id of sessions) this.missing.unread.add(id);
-    if (!read.ok || due.length === 0) return read;
-    const exist = await this.#source.exist(due.map(({ description }) => description.path));
-    if (!exist.ok) return exist;
-    const obsolete = new Set(due.filter(({ requiresZnode }, index) => requiresZnode === !exist.value[index]));
-    this.missing.discard((item) => obsolete.has(item));
-    const left = new Set(this.missing.all);
-    for (const item of due.filter((it) => left.has(it))) {
-      item.isOutstanding = true;
-      this.#listener.outstanding(item);
+    if (!read.ok) return read;
+    // Each query ends a turn of the event loop, so that the console is served meanwhile.
+    for (let start = 0; start < due.length; start += itemsAtOnceMax) {
+      const batch = due.slice(start, start + itemsAtOnceMax);
+      const exist = await this.#source.exist(batch.map(({ loss }) => loss.path));
+      if (!exist.ok) return exist;
+      for (const [index, item] of batch.entries()) {
+        const isObsolete = item.loss.requiresZnode === !exist.value[index];
+        const isUnread = item.loss.kind === 'ownLock' && !sessions.includes(item.loss.session);
+        if (!isUnread && this.missing.settle(item, { isObsolete })) this.#listener.outstanding(item);
+      }
     }
     return ok(null);
   }
@@ -200,8 +212,8 @@ export class ApplicationRecovery {
   }
 }
 
-function blocksClient({ request, client }: FaultRecord, { description }: MissingItem): boolean {
-  return request.fault.kind === 'clientLinks' || client?.session === description.session;
+function blocksClient({ request, client }: FaultRecord, { loss }: MissingItem): boolean {
+  return request.fault.kind === 'clientLinks' || client?.session === loss.session;
 }
 
 function activeFaultText({ id, request: { fault }, client }: FaultRecord): DisplayText {

@@ -2,20 +2,36 @@
 
 import type { OutstandingItem } from '#api/history/observed-sessions.ts';
 import { assert } from '#base/assert.ts';
+import type { DisplayText } from '#i18n/message.ts';
 
 export const missingItemsMax = 100_000;
 
-export interface MissingItem {
-  readonly description: OutstandingItem;
+/** What an application has lost. Its sentence is built on demand, because few of many items are ever shown. */
+interface Loss extends Pick<OutstandingItem, 'kind' | 'path' | 'session' | 'advice'> {
+  text(): DisplayText;
   /** The start of the interruption that has caused it. */
   readonly fromMs: number;
   /** The item is obsolete unless the znode exists (true) or is absent (false). Null if that does not matter. */
   readonly requiresZnode: boolean | null;
+}
+
+export interface MissingItem {
+  readonly key: string;
+  readonly groups: readonly string[];
+  readonly loss: Loss;
   /** Since when its client has been able to react. */
   waitedFromMs: number;
-  /** The client has had its time, and the leader has confirmed the state. */
-  isOutstanding: boolean;
 }
+
+export const describeItem = ({
+  loss: { kind, path, session, text, advice },
+}: MissingItem): OutstandingItem => ({
+  kind,
+  path,
+  session,
+  text: text(),
+  advice,
+});
 
 export interface TableHost {
   nowMs(): number;
@@ -27,63 +43,76 @@ export interface TableHost {
 
 /** Invariant: a group is never empty, and has exactly the present items that were added to it. */
 export class ItemTable {
-  /** An item was not added because of `missingItemsMax`. */
+  /** The table has been full, so items may have been left out. */
   hasOverflowed = false;
+  /** The items whose clients still have time, or that the leader has not confirmed yet. All others are outstanding. */
+  readonly pending = new Set<MissingItem>();
   readonly #host: TableHost;
-  readonly #entries = new Map<string, { readonly item: MissingItem; readonly groups: readonly string[] }>();
-  readonly #groups = new Map<string, Map<string, MissingItem>>();
+  readonly #items = new Map<string, MissingItem>();
+  /** Most groups have one item, which then needs no set. */
+  readonly #groups = new Map<string, MissingItem | Set<MissingItem>>();
 
   constructor(host: TableHost) {
     this.#host = host;
   }
 
   get size(): number {
-    return this.#entries.size;
+    return this.#items.size;
   }
 
-  get items(): readonly MissingItem[] {
-    return [...this.#entries.values()].map(({ item }) => item);
+  get isFull(): boolean {
+    return this.size >= missingItemsMax;
   }
 
-  get groups(): Iterable<string> {
-    return this.#groups.keys();
+  get items(): Iterable<MissingItem> {
+    return this.#items.values();
   }
 
-  /** The items of a group by their keys, the oldest first. */
-  inGroup(group: string): ReadonlyMap<string, MissingItem> {
-    return this.#groups.get(group) ?? new Map();
+  get(key: string): MissingItem | undefined {
+    return this.#items.get(key);
+  }
+
+  /** The oldest first. */
+  inGroup(group: string): readonly MissingItem[] {
+    const found = this.#groups.get(group);
+    return found === undefined ? [] : found instanceof Set ? [...found] : [found];
   }
 
   /** An item that has this key already is kept. */
-  add(
-    key: string,
-    groups: readonly string[],
-    loss: Pick<MissingItem, 'description' | 'fromMs' | 'requiresZnode'>,
-  ): void {
-    if (this.#entries.has(key)) return;
-    if (this.size >= missingItemsMax) {
-      this.hasOverflowed = true;
-      return;
+  add(key: string, groups: readonly string[], loss: Loss): void {
+    if (this.isFull || this.#items.has(key)) return;
+    const item = {
+      key,
+      groups: groups.length > 1 ? [...new Set(groups)] : groups,
+      loss,
+      waitedFromMs: this.#host.nowMs(),
+    };
+    this.#items.set(key, item);
+    this.pending.add(item);
+    this.hasOverflowed ||= this.isFull;
+    for (const group of groups) {
+      const found = this.#groups.get(group);
+      if (found instanceof Set) found.add(item);
+      else this.#groups.set(group, found === undefined ? item : new Set([found, item]));
     }
-    const item = { ...loss, waitedFromMs: this.#host.nowMs(), isOutstanding: false };
-    this.#entries.set(key, { item, groups });
-    for (const group of groups)
-      this.#groups.set(group, (this.#groups.get(group) ?? new Map()).set(key, item));
   }
 
-  remove(key: string, hasReturned: boolean): void {
-    const entry = this.#entries.get(key);
-    assert(entry !== undefined, 'removed an item that is not missing', { key });
-    this.#entries.delete(key);
-    for (const group of entry.groups) {
-      const members = this.#groups.get(group);
-      assert(members?.delete(key) === true, 'an item is not in its group', { key, group });
-      if (members?.size === 0) this.#groups.delete(group);
+  remove(item: MissingItem, hasReturned: boolean): void {
+    const { key, groups } = item;
+    assert(this.#items.get(key) === item, 'removed an item that is not missing', { key });
+    this.#items.delete(key);
+    for (const group of groups) {
+      const found = this.#groups.get(group);
+      assert(found instanceof Set ? found.delete(item) : found === item, 'an item is not in its group', {
+        key,
+        group,
+      });
+      if (!(found instanceof Set) || found.size === 0) this.#groups.delete(group);
     }
-    if (entry.item.isOutstanding) this.#host.removed(entry.item, hasReturned);
+    if (!this.pending.delete(item)) this.#host.removed(item, hasReturned);
   }
 
   discard(matches: (item: MissingItem) => boolean): void {
-    for (const [key, { item }] of this.#entries) if (matches(item)) this.remove(key, false);
+    for (const item of this.items) if (matches(item)) this.remove(item, false);
   }
 }

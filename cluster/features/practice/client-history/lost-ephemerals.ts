@@ -50,9 +50,17 @@ export class LostEphemerals {
         this.leftLocks.set(lock, [...(this.leftLocks.get(lock) ?? []), fromMs].slice(-lossesPerLockMax));
       return;
     }
-    const text = messages.ephemeral({ path, session: hexId(session) });
-    const description = { kind: 'ephemeral', path, session, text, advice: messages.ephemeralAdvice } as const;
-    this.table.add(path, groupsOf(path), { description, fromMs, requiresZnode: false });
+    const text = () => messages.ephemeral({ path, session: hexId(session) });
+    const advice = messages.ephemeralAdvice;
+    this.table.add(path, groupsOf(path), {
+      kind: 'ephemeral',
+      path,
+      session,
+      text,
+      advice,
+      fromMs,
+      requiresZnode: false,
+    });
   }
 
   /** An application has created this znode. */
@@ -66,11 +74,12 @@ export class LostEphemerals {
     const successors = this.table.size === 0 ? [] : znodes.map((it) => [it, groupsOf(it.path)] as const);
     for (let rank = 0; successors.some(([, groups]) => rank < groups.length); rank += 1)
       for (const [znode, { [rank]: group = '' }] of successors) {
-        const replaced = [...this.table.inGroup(group)].findLast(
-          ([path, { fromMs }]) =>
-            path === znode.path ||
-            this.#mayReplace(znode, { path, fromMs }, rank < similarGroups ? null : group),
-        );
+        const replaced = this.table
+          .inGroup(group)
+          .findLast(
+            ({ loss }) =>
+              loss.path === znode.path || this.#mayReplace(znode, loss, rank < similarGroups ? null : group),
+          );
         if (replaced === undefined) continue;
         znode.isSuccessor = true;
         this.#remove(replaced, znode.path);
@@ -78,13 +87,14 @@ export class LostEphemerals {
     if (this.leftLocks.size > 0) for (const znode of znodes) this.#rejoinLock(znode);
   }
 
-  #remove([path, item]: readonly [string, MissingItem], successor: string): void {
+  #remove(item: MissingItem, successor: string): void {
+    const { path, fromMs } = item.loss;
     // The candidates of an election are equal, whatever their names.
     const isCandidate = parentPath(path) === parentPath(successor) && this.#roles.of(path) === 'candidate';
     const hasReturned = isCandidate || withoutIds(path) === withoutIds(successor);
-    this.table.remove(path, hasReturned);
+    this.table.remove(item, hasReturned);
     if (hasReturned) return;
-    this.replacements.set(path, { successor, fromMs: item.fromMs });
+    this.replacements.set(path, { successor, fromMs });
     for (const oldest of take(this.replacements.keys(), this.replacements.size - missingItemsMax))
       this.replacements.delete(oldest);
     this.#host.replaced(item, successor);

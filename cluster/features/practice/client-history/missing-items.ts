@@ -34,7 +34,42 @@ export class MissingItems implements HoldingsListener {
   }
 
   get all(): readonly MissingItem[] {
-    return this.#tables.flatMap(({ items }) => items);
+    return this.#tables.reduce<MissingItem[]>((all, { items }) => all.concat([...items]), []);
+  }
+
+  get size(): number {
+    return this.#tables.reduce((sum, { size }) => sum + size, 0);
+  }
+
+  /** The items that are not outstanding yet. */
+  get pending(): readonly MissingItem[] {
+    return this.#tables.reduce<MissingItem[]>((all, { pending }) => all.concat([...pending]), []);
+  }
+
+  /** Further items may become outstanding. */
+  get hasPending(): boolean {
+    return this.hasBacklog || this.#tables.some(({ pending }) => pending.size > 0);
+  }
+
+  /** Some losses are not among the items yet. */
+  get hasBacklog(): boolean {
+    return this.#watches.hasBacklog;
+  }
+
+  /** Call at each update. */
+  proceed(): void {
+    this.#watches.proceed();
+  }
+
+  isPending(item: MissingItem): boolean {
+    return this.#tables.some(({ pending }) => pending.has(item));
+  }
+
+  /** Drops an obsolete item, or else makes it outstanding. Returns whether it has become outstanding. */
+  settle(item: MissingItem, { isObsolete }: { readonly isObsolete: boolean }): boolean {
+    const table = this.#tables.find(({ pending }) => pending.has(item));
+    if (isObsolete) table?.remove(item, false);
+    return table?.pending.delete(item) ?? false;
   }
 
   get unread(): Set<string> {
@@ -94,8 +129,7 @@ export class MissingItems implements HoldingsListener {
       const hasReconnected = this.#ownLocks.ended(id);
       this.#watches.forget(id);
       // A client that closes its session has no use for the watches that it has lost with an earlier connection.
-      if (hasReconnected && end?.kind === 'closed')
-        this.discard(({ description }) => description.session === id);
+      if (hasReconnected && end?.kind === 'closed') this.discard(({ session }) => session === id);
       if (role !== 'application' || end === null || end.kind === 'closed') continue;
       const fromMs = Math.min(end.atMs, unserved?.fromMs ?? end.atMs);
       this.#watches.lose(session, { fromMs, owned });
@@ -112,12 +146,14 @@ export class MissingItems implements HoldingsListener {
     this.#ownLocks.read(session, paths);
   }
 
-  /** A new watcher can be set before the loss of the old one is found. */
   replaceWatches(): void {
-    if (this.#watches.table.size > 0) this.#watches.replaceWith(this.#host.sessions().live);
+    this.#watches.search(() => this.#host.sessions().live);
   }
 
-  discard(matches: (item: MissingItem) => boolean): void {
-    for (const table of this.#tables) table.discard(matches);
+  discard(
+    matches: (loss: Pick<MissingItem['loss'], 'session' | 'fromMs'>, item?: MissingItem) => boolean,
+  ): void {
+    this.#watches.discardBacklog(matches);
+    for (const table of this.#tables) table.discard((item) => matches(item.loss, item));
   }
 }

@@ -41,7 +41,7 @@ export class OwnLocks {
   /** Returns whether the session had ever reconnected. */
   ended(session: string): boolean {
     this.unread.delete(session);
-    for (const key of this.table.inGroup(session).keys()) this.table.remove(key, false);
+    for (const item of this.table.inGroup(session)) this.table.remove(item, false);
     return this.#reconnections.delete(session);
   }
 
@@ -53,15 +53,15 @@ export class OwnLocks {
   }
 
   deleted(path: string): void {
-    for (const { description } of this.table.items)
-      if (description.path === parentPath(path)) this.unread.add(description.session);
+    for (const { loss } of this.table.items)
+      if (loss.path === parentPath(path)) this.unread.add(loss.session);
   }
 
   /** Takes the leader's list of a session's ephemeral znodes. */
   read(session: string, paths: readonly string[]): void {
     const waiting = this.#judge(session, paths);
-    for (const key of this.table.inGroup(session).keys())
-      if (!waiting.includes(key)) this.table.remove(key, true);
+    for (const item of this.table.inGroup(session))
+      if (!waiting.includes(item.key)) this.table.remove(item, true);
   }
 
   /** Adds the items of a session, and returns their keys. */
@@ -74,9 +74,17 @@ export class OwnLocks {
       if (second === undefined) return [];
       const path = parentPath(queue.first);
       const named = { session: hexId(session), path, first: nameOf(queue.first), second: nameOf(second) };
-      const text = (queue.isLock ? messages.ownLock : messages.duplicate)(named);
-      const description = { kind: 'ownLock', path, session, text, advice: messages.ownLockAdvice } as const;
-      this.table.add(second, [session], { description, fromMs, requiresZnode: null });
+      const text = () => (queue.isLock ? messages.ownLock : messages.duplicate)(named);
+      const advice = messages.ownLockAdvice;
+      this.table.add(second, [session], {
+        kind: 'ownLock',
+        path,
+        session,
+        text,
+        advice,
+        fromMs,
+        requiresZnode: null,
+      });
       return second;
     });
   }

@@ -1,7 +1,7 @@
 /** The subtrees in which applications have had a znode or a watch, so that a check of a mistyped path does not pass. */
 
 import { sequenceOf } from '#base/lock-recipes.ts';
-import { ancestorsOf, parentPath } from '#base/path.ts';
+import { parentPath } from '#base/path.ts';
 
 const pathsMax = 200_000;
 
@@ -9,10 +9,10 @@ export class UsedPaths {
   readonly #paths = new Set<string>();
 
   add(path: string): void {
+    if (this.#paths.size >= pathsMax) return;
     // The znodes of a busy lock would soon reach the limit.
     const kept = sequenceOf(path) === null ? path : parentPath(path);
-    if (this.#paths.has(kept) || this.#paths.size >= pathsMax) return;
-    for (const it of [...ancestorsOf(kept), kept]) this.#paths.add(it);
+    for (let it = kept; !this.#paths.has(it); it = parentPath(it)) this.#paths.add(it);
   }
 
   /** Beyond the limit, any path may have been used. */

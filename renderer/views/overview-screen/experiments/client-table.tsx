@@ -21,8 +21,9 @@ export function ClientTable({
   const t = useTranslate();
   const localize = useLocalize();
   const { duration } = useFormats();
-  if (!account?.clients.length) return <Message kind="empty" title={t('account.noClients')} />;
-  const { clients, clientCount } = account;
+  if (!account?.clientGroups.length) return <Message kind="empty" title={t('account.noClients')} />;
+  const { clientGroups, clientCount } = account;
+  const unlisted = clientGroups.reduce((left, { count }) => left - count, clientCount);
   return (
     <ScrollRegion label={t('account.affected')} className="min-h-0 overflow-y-auto -outline-offset-2">
       <table className="w-full text-left text-xs [&_tr>*]:px-3 [&_tr>*]:py-1">
@@ -34,34 +35,47 @@ export function ClientTable({
           </tr>
         </thead>
         <tbody>
-          {clients.map(
-            ({ session, name, firstMember, lastMember, withoutServiceMs, isUpperBound, end, outcome }) => (
-              <tr key={session} className="border-t border-line">
+          {clientGroups.map(
+            ({
+              session,
+              name,
+              firstMembers,
+              lastMembers,
+              withoutServiceMs,
+              isUpperBound,
+              hasEnded,
+              outcome,
+            }) => (
+              <tr key={`${session} ${firstMembers} ${name} ${outcome}`} className="border-t border-line">
                 <th scope="row" className="min-w-36 font-medium wrap-anywhere">
-                  <a
-                    href={routeHash({ screen: 'sessions', session: hexId(session) })}
-                    className="text-accent hover:underline"
-                  >
-                    {localize(name)}
-                  </a>
+                  {session === null ? (
+                    localize(name)
+                  ) : (
+                    <a
+                      href={routeHash({ screen: 'sessions', session: hexId(session) })}
+                      className="text-accent hover:underline"
+                    >
+                      {localize(name)}
+                    </a>
+                  )}
                 </th>
-                <td className="whitespace-nowrap">{[...new Set([firstMember, lastMember])].join(' → ')}</td>
+                <td className="whitespace-nowrap">
+                  {[...new Set([firstMembers.join(', '), lastMembers.join(', ')])].join(' → ')}
+                </td>
                 <td className="whitespace-nowrap">
                   {localize(
-                    outcomes.find((it) => it.session === session)?.wait ??
+                    outcomes.find((it) => session !== null && it.session === session)?.wait ??
                       `${isUpperBound ? '≤ ' : ''}${duration(withoutServiceMs)}`,
                   )}
                 </td>
-                <td className={end === null ? 'text-ink-2' : 'text-bad'}>{localize(outcome)}</td>
+                <td className={hasEnded ? 'text-bad' : 'text-ink-2'}>{localize(outcome)}</td>
               </tr>
             ),
           )}
         </tbody>
       </table>
-      {clientCount > clients.length && (
-        <p className="px-3 py-1 text-xs text-ink-2">
-          {t('account.moreClients', { count: clientCount - clients.length })}
-        </p>
+      {unlisted > 0 && (
+        <p className="px-3 py-1 text-xs text-ink-2">{t('account.moreClients', { count: unlisted })}</p>
       )}
     </ScrollRegion>
   );

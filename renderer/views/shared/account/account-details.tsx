@@ -2,6 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { DataChange, FailureAccount } from '#api/history/accounts.ts';
+import { outstandingLines } from '#api/history/outstanding-lines.ts';
 import { accountMessages } from '#i18n/messages/account.en.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { entryRoutes, type Route, routeHash } from '#renderer/store/route.ts';
@@ -49,19 +50,15 @@ export function AccountDetails({ failure }: { readonly failure: FailureAccount }
   );
 }
 
-/** What the applications have not recovered. The advice follows the last item to which it applies. */
+/** What the applications have not recovered. */
 function Outstanding({ failure }: { readonly failure: FailureAccount }) {
   const t = useTranslate();
   const localize = useLocalize();
-  const items = failure.account.outstanding;
   return (
     <AccountSection title={t('account.outstanding')}>
-      {items.map(({ text, advice }, index) => (
-        <li key={String(text)}>
-          {localize(text)}{' '}
-          {String(items[index + 1]?.advice) !== String(advice) && (
-            <span className="text-ink-2">{localize(advice)}</span>
-          )}
+      {outstandingLines(failure.account).map(({ text, isAdvice }) => (
+        <li key={String(text)} className={isAdvice ? 'text-ink-2' : 'wrap-anywhere'}>
+          {localize(text)}
         </li>
       ))}
     </AccountSection>

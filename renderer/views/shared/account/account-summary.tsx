@@ -2,7 +2,7 @@
 
 import { CircleCheck, CircleHelp, type LucideIcon, OctagonX, RotateCw } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { FailureSummary } from '#api/history/accounts.ts';
+import { affectedClientsMax, type FailureSummary } from '#api/history/accounts.ts';
 import type { Lanes, TimeRange } from '#api/history/timeline.ts';
 import { stopsDuring } from '#api/timeline/story.ts';
 import type { DisplayText } from '#i18n/message.ts';
@@ -40,7 +40,11 @@ export function AccountSummary(props: {
       value: isLossKnown ? (writesLost.isLowerBound ? '≥ ' : '') + count(writesLost.count ?? 0) : null,
       tone: writesLost.count === 0 ? 'ok' : 'bad',
     },
-    { label: t('account.sessionsLost'), value: count(sessionsLost), tone: sessionsLost === 0 ? 'ok' : 'bad' },
+    {
+      label: t('account.sessionsLost'),
+      value: (sessionsLost >= affectedClientsMax ? '≥ ' : '') + count(sessionsLost),
+      tone: sessionsLost === 0 ? 'ok' : 'bad',
+    },
   ];
   // The opening names every loss.
   const notes = summary.notes.filter(({ isLoss }) => !isLoss);
