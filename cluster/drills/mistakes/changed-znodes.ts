@@ -41,9 +41,9 @@ export function explainByAction(
   return step && { step, ...describe(step, record, { path, writes, advice: messages.exportFirst }) };
 }
 
-/** A client other than the console leaves no action, so its change gets one. `writes` are those that it removed. */
-export function explainChange(change: ClientChange, record: RunRecord, writes: DisplayText | null): Finding {
-  const { path, operation, atMs, zxid } = change;
+/** A client other than the console leaves no action, so its change gets one. */
+function stepOf(change: ClientChange, record: RunRecord): OperatorAction {
+  const { path, operation, atMs } = change;
   const recorded = record.actions.findLast(
     (action) =>
       action.atMs <= atMs + noticeDelayMsMax && action.atMs > atMs - commandMsMax && covers(action, path),
@@ -53,17 +53,37 @@ export function explainChange(change: ClientChange, record: RunRecord, writes: D
     setData: ['shell.setZnode', drillMessages.setZnode] as const,
     setAcl: ['znode.setAcl', drillMessages.setAcl] as const,
   }[operation];
-  const step = recorded ?? {
-    atMs,
-    command,
-    input: { path },
-    text: localTextOn(record.drill.engines[0], messages.throughClient({ action: text({ path }) })),
-    outcome: 'done' as const,
-    problem: null,
-    members: [],
-    disturbed: [],
-    unsafe: [],
+  return (
+    recorded ?? {
+      atMs,
+      command,
+      input: { path },
+      text: localTextOn(record.drill.engines[0], messages.throughClient({ action: text({ path }) })),
+      outcome: 'done' as const,
+      problem: null,
+      members: [],
+      disturbed: [],
+      unsafe: [],
+    }
+  );
+}
+
+export function explainRestoredDeletion(change: ClientChange, record: RunRecord): Finding {
+  const [engine] = record.drill.engines;
+  const step = stepOf(change, record);
+  return {
+    step,
+    sentence: composeOn(engine, (translate) =>
+      messages.deletionNoticed({ step: stepText(step, record, translate) }),
+    ),
+    advice: localTextOn(engine, messages.exportFirst),
   };
+}
+
+/** `writes` are those that the change has removed. */
+export function explainChange(change: ClientChange, record: RunRecord, writes: DisplayText | null): Finding {
+  const { path, operation, zxid } = change;
+  const step = stepOf(change, record);
   const restore = operation === 'delete' ? messages.restoreDeleted : messages.restoreChanged;
   const advice =
     zxid === undefined

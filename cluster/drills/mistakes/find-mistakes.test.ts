@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type OperatorAction, textIn } from '#api/drills/drills.ts';
+import { checkMessages } from '#i18n/messages/check.en.ts';
 import { renderHtmlReport } from '../report/html-report.ts';
 import { evaluateRun } from '../scoring/evaluate-run.ts';
 import type { RunRecord } from '../scoring/run-record.ts';
@@ -150,6 +151,14 @@ describe('a loss', () => {
         ),
       ]);
       expect(report.writesAtRisk).toBeUndefined();
+    });
+
+    it('names a deletion that a client noticed before it was restored', () => {
+      const broken = [checkMessages.missingAfterWrite({ process: 'web-1', key: order.path, zxid: '1' })];
+      const dataEvidence = { clientChanges: [deletion], copy: null };
+      expect(sentencesOf({ verdict: base.verdict && { ...base.verdict, broken }, dataEvidence })).toEqual([
+        expect.stringMatching(/through a client\. The znodes are back/),
+      ]);
     });
 
     it('names a restore of the whole tree', () => {

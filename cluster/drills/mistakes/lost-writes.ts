@@ -5,10 +5,11 @@ import type { OperatorAction } from '#api/drills/drills.ts';
 import type { WorkloadVerdict } from '#api/workload/workload.ts';
 import { parentPath } from '#base/path.ts';
 import type { DisplayText } from '#i18n/message.ts';
+import { checkMessages } from '#i18n/messages/check.en.ts';
 import { mistakeMessages as messages } from '#i18n/messages/mistake.en.ts';
 import { composeOn, localTextOn } from '../localize.ts';
 import type { ClientChange, RunRecord } from '../scoring/run-record.ts';
-import { explainByAction, explainChange, reaches } from './changed-znodes.ts';
+import { explainByAction, explainChange, explainRestoredDeletion, reaches } from './changed-znodes.ts';
 import { type Finding, membersText, noticeDelayMsMax, stepText, undecided } from './finding.ts';
 import { locateWrite, type WriteLocation } from './locate-write.ts';
 import { effectOf } from './steps.ts';
@@ -41,6 +42,14 @@ export function lostWritesByFolder(verdict: WorkloadVerdict | null, recoverableZ
     .flatMap((folder) => middleOf(lost.filter(({ path }) => parentPath(path) === folder)) ?? []);
 }
 
+/** The znodes that a client of the workload wrote and then found missing, even if they were restored later. */
+export function pathsFoundMissing(verdict: WorkloadVerdict | null): readonly string[] {
+  const { key } = checkMessages.missingAfterWrite({ process: '', key: '', zxid: '' });
+  return (verdict?.broken ?? [])
+    .flatMap((text) => (typeof text !== 'string' && text.key === key ? String(text.params['key']) : []))
+    .slice(0, foldersMax);
+}
+
 export interface LossFinding extends Finding {
   readonly writes?: WritesAtRisk;
 }
@@ -49,13 +58,17 @@ export interface LossFinding extends Finding {
 export function explainLoss(record: RunRecord, count: number): readonly LossFinding[] {
   const harmed = record.endState?.harm.flatMap(({ kind, path }) => (kind === 'znodes' && path) || []) ?? [];
   const lost = count > 0 ? avoidablyLost(record.verdict, record.recoverableZxid) : [];
+  const missed = pathsFoundMissing(record.verdict);
   const changes = record.dataEvidence?.clientChanges ?? [];
   let unexplained = lost;
   const findings = changes.flatMap((change) => {
     const reached = removedBy(change, unexplained, record);
     unexplained = unexplained.filter((write) => !reached.includes(write));
-    if (reached.length === 0)
-      return harmed.some((path) => reaches(change, path)) ? explainChange(change, record, null) : [];
+    if (reached.length === 0) {
+      if (harmed.some((path) => reaches(change, path))) return explainChange(change, record, null);
+      const wasNoticed = change.operation === 'delete' && missed.some((path) => reaches(change, path));
+      return wasNoticed ? explainRestoredDeletion(change, record) : [];
+    }
     // The verdict lists only the first lost writes.
     const isListComplete = lost.length >= count;
     const writes = reached.length === lost.length ? count : reached.length;

@@ -2,7 +2,7 @@
 import { relative } from 'node:path';
 import type { InvokeCommand } from '#app/execute.ts';
 import { ServerDirectory } from '#control/drivers/zookeeper/server-directory.ts';
-import { lostWritesByFolder, typicalLostWrite } from '#drills/mistakes/lost-writes.ts';
+import { lostWritesByFolder, pathsFoundMissing, typicalLostWrite } from '#drills/mistakes/lost-writes.ts';
 import type { ClientChange, RunRecord } from '#drills/scoring/run-record.ts';
 import { type Sleeps, toRunTime } from '#drills/sleep.ts';
 import { findClientChange } from './client-changes.ts';
@@ -31,6 +31,7 @@ export async function collectDataEvidence(
       sinceMs: Math.max(acknowledgedAtMs - startedWallMs, injectionEndMs),
       untilMs: endedAtMs,
     })),
+    ...pathsFoundMissing(verdict).map((path) => ({ path, sinceMs: injectionEndMs, untilMs: endedAtMs })),
     ...(endState?.harm ?? []).flatMap(({ path }) =>
       path === undefined
         ? []

@@ -29,6 +29,7 @@ export const mistakeMessages = defineMessages('mistake', {
   replacedData: '{step}, which continued from data without {writes}, although {holders} had that data.',
   neverRestored: 'You left the service without {writes}, although {holders} still had that data.',
   requestRemovedWrites: '{step}, which removed or overwrote {writes} on every member.',
+  deletionNoticed: '{step}. The znodes are back, but a client missed its own write in the meantime.',
   removedFromTree:
     'The members applied {writes}, but a later change to the tree removed or overwrote that data.',
   requestChangedZnode: '{step}, which changed {path} although the repair did not concern it.',

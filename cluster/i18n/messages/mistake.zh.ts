@@ -28,6 +28,7 @@ export const mistake: Translation<typeof mistakeMessages> = {
   replacedData: '{step}，使集群从缺少{writes}的数据继续运行，尽管{holders} 拥有这些数据。',
   neverRestored: '您留下的服务缺少{writes}，尽管{holders} 仍然拥有这些数据。',
   requestRemovedWrites: '{step}，在所有成员上删除或覆盖了{writes}。',
+  deletionNoticed: '{step}。这些节点已经找回，但其间有客户端读不到自己的写入。',
   removedFromTree: '各成员都应用了{writes}，但之后对数据树的一次更改删除或覆盖了这些数据。',
   requestChangedZnode: '{step}，改变了与修复无关的 {path}。',
   wereLost: '集群丢失了{writes}。',
