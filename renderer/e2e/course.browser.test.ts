@@ -82,7 +82,7 @@ describe.skipIf(!hasChromium)('the course', () => {
       ).toEqual([]);
       await page.getByRole('tab', { name: 'Server 1' }).waitFor();
       await panel.getByRole('button', { name: 'Abort drill' }).click();
-      await panel.getByRole('button', { name: 'Abort', exact: true }).click();
+      await page.getByRole('dialog').getByRole('button', { name: 'Abort drill' }).click();
       await page.getByRole('toolbar', { name: 'Report' }).waitFor(slowStep);
     },
   );

@@ -57,7 +57,7 @@ async function startSurprise(engine: RegExp, seed: string): Promise<void> {
 
 async function abortDrill(): Promise<void> {
   await drillPanel().getByRole('button', { name: 'Abort drill' }).click();
-  await drillPanel().getByRole('button', { name: 'Abort', exact: true }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Abort drill' }).click();
   await page.getByRole('toolbar', { name: 'Report' }).waitFor();
 }
 
@@ -268,6 +268,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     await steps.getByRole('radio', { name: `Member ${id}` }).click();
     expect(await accessibilityViolations(page)).toEqual([]);
     await steps.getByRole('button', { name: `Replace member ${id}` }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Replace', exact: true }).click();
     await expectPassingReport('Member down after patching');
     await page.getByRole('button', { name: 'Data directory missing or rejected' }).click();
     await page.getByRole('complementary', { name: 'Runbook' }).press('Escape');

@@ -52,6 +52,8 @@ describe.skipIf(!hasChromium)('the application frame', () => {
     await page.getByRole('option', { name: 'Kill member 3', selected: true }).waitFor();
     await page.keyboard.press('Enter');
     await page.getByRole('dialog', { name: 'Kill member 3?' }).waitFor();
+    // Cancel has the focus.
+    await page.keyboard.press('Tab');
     await page.keyboard.press('Enter');
     await page.getByText('Degraded: 2 of 3, none to spare').waitFor();
     await page.keyboard.press('h');

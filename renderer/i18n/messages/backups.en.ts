@@ -63,7 +63,6 @@ export const en = {
   'backups.delete.warning': 'The backup from {time} will be permanently deleted.',
   'backups.delete.noCoverageLost': 'No other restore points depend on it.',
   'backups.delete.coverageLost': 'Restore points between {from} and {to} will also be lost',
-  'backups.delete.submit': 'Delete this backup',
   'backups.added': '{count} added',
   'backups.changed': '{count} changed',
   'backups.removed': '{count} removed',

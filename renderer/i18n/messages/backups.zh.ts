@@ -65,7 +65,6 @@ export const zh = {
   'backups.delete.warning': '{time} 的备份将被永久删除。',
   'backups.delete.noCoverageLost': '不影响其他恢复点。',
   'backups.delete.coverageLost': '{from} 至 {to} 之间的恢复点也将丢失',
-  'backups.delete.submit': '删除此备份',
   'backups.added': '新增 {count} 个',
   'backups.changed': '修改 {count} 个',
   'backups.removed': '删除 {count} 个',

@@ -76,6 +76,8 @@ export const en = {
   'sample.add': 'Add it under {path}',
   'sample.show': 'Show it',
   'sample.remove': 'Remove it',
+  'sample.removeQuestion':
+    'The samples under {path} are deleted, including any values that you have given them.',
   'sample.added': 'Added {path}',
   'sample.removed': 'Removed {path}',
 

@@ -68,6 +68,7 @@ export const zh = {
   'sample.add': '添加到 {path}',
   'sample.show': '查看',
   'sample.remove': '移除',
+  'sample.removeQuestion': '{path} 下的示例节点将被删除，包括你为它们设置的值。',
   'sample.added': '已添加 {path}',
   'sample.removed': '已移除 {path}',
 

@@ -227,6 +227,8 @@ export const en = {
   'connections.edit': 'Edit connection {name}',
   'connections.open': 'Open {name}',
   'connections.change': 'Edit',
+  'connections.deleteQuestion':
+    'Muster forgets this connection and its saved password. No server is changed.',
   'connections.delete': 'Delete {name}',
   'connections.goTo': 'Open',
   'connections.name': 'Name',

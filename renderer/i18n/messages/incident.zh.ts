@@ -223,6 +223,7 @@ export const zh = {
   'connections.edit': '编辑连接 {name}',
   'connections.open': '打开 {name}',
   'connections.change': '编辑',
+  'connections.deleteQuestion': 'Muster 将删除此连接及其保存的密码，不会更改任何服务器。',
   'connections.delete': '删除连接 {name}',
   'connections.goTo': '打开',
   'connections.name': '名称',

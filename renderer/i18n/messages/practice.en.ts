@@ -34,7 +34,8 @@ export const en = {
   'campaigns.failed': 'Could not load the campaigns.',
   'campaigns.done': '{done} of {total} done',
   'campaigns.next': 'Next: {drill}',
-  'campaigns.delete': 'Delete campaign {title} (keeps its runs)',
+  'campaigns.delete': 'Delete campaign {title}',
+  'campaigns.deleteQuestion': 'The campaign is deleted. Its runs stay in the history.',
   'campaigns.weight': 'weight {weight}',
   'campaigns.pending': 'pending',
   'campaigns.title': 'Name',
@@ -88,6 +89,8 @@ export const en = {
   'rehearsal.again': 'Try again',
   'rehearsal.startServers': 'Start the servers after the reset',
   'rehearsal.reset': 'Reset to the original files',
+  'rehearsal.resetQuestion':
+    'Every change that you have made to the files and the data of this rehearsal is discarded.',
   'rehearsal.differences': 'Differences from your cluster',
   'rehearsal.end': 'End and delete the copies',
   'rehearsal.endHelp':

@@ -101,6 +101,8 @@ export const en = {
   'recovery.shell.help':
     'Available only in drills. These actions have no safety checks, are recorded, and may lower your score.',
   'recovery.shell.allRunning': 'All members are running. Stop a member to modify its files.',
+  'recovery.shell.question':
+    'This changes the files of member {member} without a safety check, and the drill records it.',
   'recovery.shell.target': 'Target member',
   'recovery.shell.from': 'Source member',
   'recovery.shell.action': 'Action',

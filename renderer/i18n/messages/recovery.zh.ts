@@ -96,6 +96,7 @@ export const zh = {
   'recovery.shell': '手动文件操作',
   'recovery.shell.help': '仅限演练。这里没有任何防护，所有操作都会记录，有些会扣分。',
   'recovery.shell.allRunning': '所有成员都在运行。请先停止成员，再修改其文件。',
+  'recovery.shell.question': '此操作会在没有任何防护的情况下更改成员 {member} 的文件，并被演练记录。',
   'recovery.shell.target': '目标成员',
   'recovery.shell.from': '来源成员',
   'recovery.shell.action': '操作',

@@ -92,6 +92,7 @@ export const en = {
   'shortcuts.help':
     'Click a shortcut, then press one key combination or two in sequence. Backspace clears it.',
   'shortcuts.resetAll': 'Reset all',
+  'shortcuts.resetQuestion': 'Every shortcut that you have changed returns to its default.',
   'shortcuts.reset': 'Reset to default',
   'shortcuts.conflict': 'Conflicts with: {others}',
   'shortcuts.changeOne': '{label}: {keys}. Change',

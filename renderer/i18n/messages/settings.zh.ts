@@ -87,6 +87,7 @@ export const zh = {
   'instance.adminPort': 'HTTP 端口',
   'shortcuts.help': '点击按键后按下新的组合键，可以是一个，也可以是先后两个。按退格键可清除。',
   'shortcuts.resetAll': '全部重置',
+  'shortcuts.resetQuestion': '你修改过的所有快捷键都将恢复为默认值。',
   'shortcuts.reset': '恢复默认',
   'shortcuts.conflict': '与以下快捷键冲突：{others}',
   'shortcuts.changeOne': '{label}：{keys}。修改',

@@ -7,6 +7,7 @@ import { desktopBridge } from '#renderer/bridge/desktop.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { entryRoutes } from '#renderer/store/route.ts';
 import { Button, IconButton } from '#renderer/ui/button.tsx';
+import { ConfirmDialog } from '#renderer/ui/confirmation.tsx';
 import { useLocalInstances } from '../frame/use-local-instances.ts';
 import { CommandError } from '../shared/commands/command-error.tsx';
 import { useCommand } from '../shared/commands/use-command.ts';
@@ -41,6 +42,7 @@ export function ConnectionActions({ connection }: { readonly connection: SavedCo
     else goTo(connection);
   };
   const remove = async () => {
+    setConfirming(false);
     const deleted = await desktopBridge()?.savePassword({ connection: id, password: null });
     if (deleted?.ok === false) setProblem(deleted.error);
     else finish(await deletion.send({ id }));
@@ -48,30 +50,29 @@ export function ConnectionActions({ connection }: { readonly connection: SavedCo
   return (
     <>
       <div className="flex items-center justify-end gap-1 @max-4xl:flex-wrap">
-        {isConfirming ? (
-          <>
-            <Button onClick={() => setConfirming(false)}>{t('common.cancel')}</Button>
-            <Button autoFocus tone="danger" disabled={isBusy} onClick={() => void remove()}>
-              {t('connections.delete', { name })}
-            </Button>
-          </>
-        ) : (
-          <>
-            <Button disabled={isBusy} onClick={() => void toggle()}>
-              {t(address === null ? 'clusters.monitor' : 'remote.disconnect')}
-            </Button>
-            <IconButton
-              label={t('connections.edit', { name })}
-              onClick={() =>
-                dispatch({ kind: 'frame.changed', change: { connections: { kind: 'edit', id } } })
-              }
-            >
-              <Pencil size="0.875rem" aria-hidden />
-            </IconButton>
-            <IconButton label={t('connections.delete', { name })} onClick={() => setConfirming(true)}>
-              <Trash2 size="0.875rem" aria-hidden />
-            </IconButton>
-          </>
+        <Button disabled={isBusy} onClick={() => void toggle()}>
+          {t(address === null ? 'clusters.monitor' : 'remote.disconnect')}
+        </Button>
+        <IconButton
+          label={t('connections.edit', { name })}
+          onClick={() => dispatch({ kind: 'frame.changed', change: { connections: { kind: 'edit', id } } })}
+        >
+          <Pencil size="0.875rem" aria-hidden />
+        </IconButton>
+        <IconButton label={t('connections.delete', { name })} onClick={() => setConfirming(true)}>
+          <Trash2 size="0.875rem" aria-hidden />
+        </IconButton>
+        {isConfirming && (
+          <ConfirmDialog
+            title={t('connections.delete', { name })}
+            action={t('connections.delete', { name })}
+            changes={false}
+            disabled={isBusy}
+            onConfirm={() => void remove()}
+            onCancel={() => setConfirming(false)}
+          >
+            {t('connections.deleteQuestion')}
+          </ConfirmDialog>
         )}
       </div>
       {problem !== null && (

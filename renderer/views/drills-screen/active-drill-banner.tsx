@@ -1,14 +1,14 @@
 /** The banners for a drill that was started from this console: to continue or abort it, and to open its debrief. */
+
 import { stopwatch } from '#renderer/format/time.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { entryRoutes } from '#renderer/store/route.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Banner } from '#renderer/ui/banner.tsx';
 import { Button } from '#renderer/ui/button.tsx';
-import { useCommand } from '../shared/commands/use-command.ts';
 import { useOperations } from '../shared/context/operations-context.tsx';
-import { FailureText } from '../shared/text/failure-text.tsx';
 import { useLocalText } from '../shared/text/use-local-text.ts';
+import { AbortButton } from './panel/end-section.tsx';
 import { phaseLabels } from './panel/phase-labels.ts';
 import { reportRoute, selectEndedRun, selectLaunchedRun } from './run-selectors.ts';
 
@@ -17,7 +17,6 @@ export function ActiveDrillBanner() {
   const localText = useLocalText();
   const { visitConsole } = useOperations();
   const run = useSelect(selectLaunchedRun);
-  const { state, send } = useCommand('drill.abort');
   if (run === null || run.checked !== undefined) return null;
   const isEnding = run.phase === 'debriefing';
   return (
@@ -25,9 +24,7 @@ export function ActiveDrillBanner() {
       tone="info"
       action={
         <span className="flex gap-2">
-          <Button changes disabled={isEnding || state.kind === 'running'} onClick={() => void send({})}>
-            {t('abort.start')}
-          </Button>
+          <AbortButton disabled={isEnding} />
           <Button
             tone="primary"
             onClick={() => run.console !== null && visitConsole(run.console, entryRoutes.overview)}
@@ -40,7 +37,6 @@ export function ActiveDrillBanner() {
       <strong className="font-semibold">{t('drillPanel.inProgress', { drill: run.drill })}</strong>{' '}
       {localText(run.title)} · {t(phaseLabels[run.phase])}{' '}
       {run.elapsedMs !== null && stopwatch(run.elapsedMs)}
-      {state.kind === 'failed' && <FailureText failure={state.failure} />}
     </Banner>
   );
 }

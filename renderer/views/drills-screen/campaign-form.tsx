@@ -1,5 +1,6 @@
 /** Form for naming a new campaign and selecting its drills. */
-import { type FormEvent, useState } from 'react';
+
+import type { FormEvent } from 'react';
 import type { DrillSummary } from '#api/drills/drills.ts';
 import { defaultEngine } from '#api/engine/engines.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
@@ -8,6 +9,7 @@ import { Checkbox } from '#renderer/ui/checkbox.tsx';
 import { Field, TextInput } from '#renderer/ui/field.tsx';
 import { CommandError } from '../shared/commands/command-error.tsx';
 import { useCommand } from '../shared/commands/use-command.ts';
+import { useKeptState } from '../shared/context/use-kept-state.ts';
 import { useLocalText } from '../shared/text/use-local-text.ts';
 import { EnginePicker } from './drill-engine.tsx';
 import { Level } from './drill-tags.tsx';
@@ -20,15 +22,18 @@ export function CampaignForm(props: {
   const t = useTranslate();
   const localText = useLocalText();
   const { state, send } = useCommand('drill.beginCampaign');
-  const [title, setTitle] = useState('');
-  const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
-  const [engine, setEngine] = useState(defaultEngine);
+  const [title, setTitle] = useKeptState('campaign title', () => '');
+  const [selected, setSelected] = useKeptState<ReadonlySet<string>>('campaign drills', () => new Set());
+  const [engine, setEngine] = useKeptState('campaign engine', () => defaultEngine);
   const available = props.drills.filter(({ engines }) => engines.includes(engine));
   const drills = available.map(({ id }) => id).filter((id) => selected.has(id));
 
   async function submit(event: FormEvent): Promise<void> {
     event.preventDefault();
-    if ((await send({ title: title.trim(), drills, engine })).ok) props.onCreated();
+    if (!(await send({ title: title.trim(), drills, engine })).ok) return;
+    setTitle('');
+    setSelected(new Set());
+    props.onCreated();
   }
 
   function updateSelection(ids: readonly string[], isSelected: boolean): void {

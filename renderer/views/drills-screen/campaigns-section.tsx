@@ -1,16 +1,16 @@
 /** The catalogue's section on campaigns: series of drills with a combined score. */
+
 import { Play, Plus, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import type { CampaignView } from '#api/drills/drill-campaigns.ts';
 import type { DrillSummary } from '#api/drills/drills.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { routeHash } from '#renderer/store/route.ts';
-import { Button, IconButton } from '#renderer/ui/button.tsx';
+import { Button } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { Message } from '#renderer/ui/message.tsx';
 import { ProgressBar } from '#renderer/ui/progress-bar.tsx';
-import { CommandError } from '../shared/commands/command-error.tsx';
-import { useCommand } from '../shared/commands/use-command.ts';
+import { ConfirmButton } from '../shared/commands/confirm-button.tsx';
 import { useQuery } from '../shared/commands/use-query.ts';
 import { useOperations } from '../shared/context/operations-context.tsx';
 import { FailureText } from '../shared/text/failure-text.tsx';
@@ -98,12 +98,8 @@ function Campaign({
   const t = useTranslate();
   const { navigate } = useOperations();
   const { dateTime } = useFormats();
-  const { state, send } = useCommand('drill.deleteCampaign');
   const done = campaign.drills.filter(({ run }) => run !== null).length;
   const next = campaign.drills.find(({ run }) => run === null);
-  async function remove(): Promise<void> {
-    if ((await send({ id: campaign.id })).ok) onDeleted();
-  }
   return (
     <section aria-label={campaign.title} className="mb-4 rounded-lg border border-line bg-surface">
       <header className="flex items-center gap-4 px-4 pt-3 pb-2">
@@ -129,14 +125,14 @@ function Campaign({
             {t('campaigns.next', { drill: next.drill })}
           </Button>
         )}
-        <IconButton
-          changes
+        <ConfirmButton
+          name="drill.deleteCampaign"
+          input={{ id: campaign.id }}
           label={t('campaigns.delete', { title: campaign.title })}
-          disabled={state.kind === 'running'}
-          onClick={() => void remove()}
-        >
-          <Trash2 size="1rem" aria-hidden />
-        </IconButton>
+          question={t('campaigns.deleteQuestion')}
+          icon={<Trash2 size="1rem" aria-hidden />}
+          onDone={onDeleted}
+        />
       </header>
       <div className="px-4">
         <ProgressBar
@@ -149,7 +145,6 @@ function Campaign({
           <Row key={row.drill} row={row} engine={campaign.engine} drills={drills} />
         ))}
       </ol>
-      <CommandError state={state} className="px-4 py-2" />
     </section>
   );
 }

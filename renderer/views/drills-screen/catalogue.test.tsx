@@ -116,7 +116,7 @@ describe('course', () => {
     expect(scripted.preferences.stored.settings['finishedLessons']).toEqual(['election']);
     location.hash = '#/drills';
     await scripted.advance(0);
-    expect(nextStep()).toMatch(/Drill D01.*step 2 of 11 · 2–8 min/);
+    expect(nextStep()).toMatch(/Drill D01.*step 2 of 13 · 2–8 min/);
   });
 
   it('counts only safe passes by a person, and continues the track that was practised last', async () => {

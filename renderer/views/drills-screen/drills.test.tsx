@@ -298,9 +298,9 @@ describe('drill panel', () => {
   it('asks for confirmation before aborting', async () => {
     scripted.server.responses.set('drill.abort', null);
     await open('#/overview', sampleRun());
-    fireEvent.click(button('Abort drill'));
+    fireEvent.click(button('Abort drill…'));
     expect(sent('drill.abort')).toEqual([]);
-    fireEvent.click(button('Abort'));
+    fireEvent.click(button('Abort drill'));
     await scripted.advance(0);
     expect(sent('drill.abort')).toHaveLength(1);
   });
@@ -334,14 +334,21 @@ describe('drill panel', () => {
     expect(screen.getByText(/Submit the correct diagnosis to finish/).textContent).toContain('01:35 left');
   });
 
+  it('does not call it giving up once the ensemble has recovered', async () => {
+    await open('#/overview', sampleRun({ phase: 'holding', alert: 'A member is not responding.' }));
+    fireEvent.click(button('Finish…'));
+    within(screen.getByRole('dialog')).getByText(/^The ensemble has recovered/);
+    expect(document.activeElement).toBe(button('Cancel'));
+  });
+
   it('asks for confirmation before giving up', async () => {
     scripted.server.responses.set('drill.finish', null);
     await open('#/overview', sampleRun());
-    expect(button('Give up').disabled).toBe(true);
+    expect(button('Give up…').disabled).toBe(true);
     await updateRun({ alert: 'A member is not responding.' });
-    fireEvent.click(button('Give up'));
+    fireEvent.click(button('Give up…'));
     expect(sent('drill.finish')).toEqual([]);
-    fireEvent.click(button('Show debrief'));
+    fireEvent.click(button('Give up'));
     await scripted.advance(0);
     expect([sent('drill.finish').length, sent('drill.abort').length]).toEqual([1, 0]);
   });

@@ -1,8 +1,10 @@
 /** Toolbar of the drill file editor. */
+
 import { Download, Play, Save, Trash2, Undo2 } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button, IconButton } from '#renderer/ui/button.tsx';
+import { ConfirmDialog } from '#renderer/ui/confirmation.tsx';
 import { useOperations } from '../shared/context/operations-context.tsx';
 
 interface FileToolbarProps {
@@ -17,6 +19,7 @@ interface FileToolbarProps {
 }
 
 export function FileToolbar(props: FileToolbarProps) {
+  const t = useTranslate();
   const [isDeleting, setIsDeleting] = useState(false);
   return (
     <div
@@ -25,27 +28,21 @@ export function FileToolbar(props: FileToolbarProps) {
       className="flex shrink-0 flex-wrap items-center gap-2 border-b border-line bg-surface px-3 py-1.5"
     >
       <h2 className="mr-auto truncate font-mono text-xs">{props.file}</h2>
-      {isDeleting ? (
-        <DeleteConfirmation {...props} onCancel={() => setIsDeleting(false)} />
-      ) : (
-        <FileActions {...props} onRequestDelete={() => setIsDeleting(true)} />
+      <FileActions {...props} onRequestDelete={() => setIsDeleting(true)} />
+      {isDeleting && (
+        <ConfirmDialog
+          title={t('files.delete')}
+          action={t('files.delete')}
+          onConfirm={() => {
+            setIsDeleting(false);
+            props.onDelete();
+          }}
+          onCancel={() => setIsDeleting(false)}
+        >
+          {t('files.confirmDelete', { file: props.file })}
+        </ConfirmDialog>
       )}
     </div>
-  );
-}
-
-function DeleteConfirmation(props: FileToolbarProps & { readonly onCancel: () => void }) {
-  const t = useTranslate();
-  return (
-    <>
-      <span>{t('files.confirmDelete', { file: props.file })}</span>
-      <Button changes tone="danger" onClick={props.onDelete}>
-        {t('files.delete')}
-      </Button>
-      <Button autoFocus onClick={props.onCancel}>
-        {t('common.cancel')}
-      </Button>
-    </>
   );
 }
 

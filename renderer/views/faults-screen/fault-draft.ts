@@ -1,6 +1,7 @@
 /** State of the fault form, and its conversion to and from a fault request. */
 import { defaultFault, faultFields } from '#api/faults/fault-fields.ts';
 import { type FaultKind, type FaultRequest, faultRequest } from '#api/faults/faults.ts';
+import { percentText } from './field-format.ts';
 import { randomSeed } from './seed.ts';
 
 export interface FaultDraft {
@@ -33,7 +34,7 @@ export function draftFromRequest({ fault, target, durationMs, probability, seed 
     target,
     values,
     durationMs,
-    probability: String(probability * 100),
+    probability: percentText(probability),
     seed: seed ?? randomSeed(),
   };
 }

@@ -1,5 +1,5 @@
 /** The Faults screen: Inject, Links, Schedule and History, beside the active faults. */
-import { useState } from 'react';
+
 import type { FaultRequest } from '#api/faults/faults.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { entryRoutes, type FaultsPart, routeHash } from '#renderer/store/route.ts';
@@ -11,6 +11,7 @@ import { useActiveFaults } from '../frame/use-active-faults.ts';
 import { WithEffect } from '../overview-screen/with-effect.tsx';
 import { useQuery } from '../shared/commands/use-query.ts';
 import { useOperations } from '../shared/context/operations-context.tsx';
+import { useKeptState } from '../shared/context/use-kept-state.ts';
 import { ActiveFaults } from './active-faults.tsx';
 import { draftFromRequest, type FaultDraft, newDraft } from './fault-draft.ts';
 import { FaultPicker } from './fault-form.tsx';
@@ -45,8 +46,8 @@ function FaultTabs({ all }: { readonly all: Parameters<typeof FaultHistory>[0]['
   const { navigate } = useOperations();
   const route = useSelect(selectRoute);
   const { faults } = useActiveFaults();
-  const [draft, setDraft] = useState<FaultDraft>(() => newDraft('kill'));
-  const [schedule, setSchedule] = useState<ScheduleDraft>(emptySchedule);
+  const [draft, setDraft] = useKeptState<FaultDraft>('fault', () => newDraft('kill'));
+  const [schedule, setSchedule] = useKeptState<ScheduleDraft>('fault schedule', () => emptySchedule);
   const part = route.screen === 'faults' ? route.part : 'inject';
   const show = (next: FaultsPart) => navigate({ screen: 'faults', part: next });
 
@@ -78,7 +79,10 @@ function FaultTabs({ all }: { readonly all: Parameters<typeof FaultHistory>[0]['
                   draft={draft}
                   onChange={setDraft}
                   onSchedule={addStep}
-                  onInjected={() => navigate(entryRoutes.overview)}
+                  onInjected={() => {
+                    setDraft(newDraft('kill'));
+                    navigate(entryRoutes.overview);
+                  }}
                 />
               ),
             },

@@ -59,6 +59,33 @@ describe('faults', () => {
     screen.getByRole('textbox', { name: /Loss/i });
   });
 
+  it.each([
+    [/^Lossy links/, /Loss/i, '0.5', { loss: 0.005 }],
+    [/^Clock/, /Rate/i, '1.5', { rate: 1.5 }],
+  ])('keeps each key of a decimal number in %s', async (kind, name, number, fault) => {
+    scripted.server.responses.set('fault.inject', record).set('workload.start', null);
+    await open('#/faults');
+    await click(kind, 'radio');
+    const input = screen.getByRole<HTMLInputElement>('textbox', { name });
+    for (const [at, key] of [...number].entries())
+      fireEvent.change(input, { target: { value: `${at === 0 ? '' : input.value}${key}` } });
+    expect(input.value).toBe(number);
+    await click('Inject');
+    expect(sent('fault.inject')).toMatchObject([{ input: { fault } }]);
+  });
+
+  it('keeps a schedule during a visit to another screen', async () => {
+    scripted.server.responses.set('faultSchedule.read', null);
+    await open('#/faults');
+    await click(/schedule$/);
+    fireEvent.change(screen.getByRole('textbox', { name: 'Rounds' }), { target: { value: '7' } });
+    for (const hash of ['#/overview', '#/faults/schedule']) {
+      location.hash = hash;
+      await scripted.advance(0);
+    }
+    expect(screen.getByRole<HTMLInputElement>('textbox', { name: 'Rounds' }).value).toBe('7');
+  });
+
   it('previews a fault and injects it with the entered values', async () => {
     const plan = { request: slowDisk, members: [2], links: [], refusal: null };
     scripted.server.responses.set('fault.plan', plan).set('fault.inject', record).set('workload.start', null);

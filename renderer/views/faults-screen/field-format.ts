@@ -19,7 +19,12 @@ type Value = string | number | boolean | null;
 
 export function formatFieldValue(field: FaultField, value: Value): string {
   if (value === null) return '';
-  return isFraction(field) ? String(Math.round(Number(value) * 10_000) / 100) : String(value);
+  return isFraction(field) && typeof value === 'number' ? percentText(value) : String(value);
+}
+
+/** Twelve digits hide the error of the multiplication, as in 0.07 × 100. */
+export function percentText(fraction: number): string {
+  return String(Number((fraction * 100).toPrecision(12)));
 }
 
 /** Invalid numbers are returned as text, so that schema validation reports them. */

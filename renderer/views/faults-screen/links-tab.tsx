@@ -1,4 +1,5 @@
 /** The Links tab: cuts single links, or previews and applies a partition. */
+
 import { Scissors } from 'lucide-react';
 import { useState } from 'react';
 import type { DirectedLink } from '#api/faults/fault-plans.ts';
@@ -10,6 +11,7 @@ import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Field, TextInput } from '#renderer/ui/field.tsx';
 import { useCommand } from '../shared/commands/use-command.ts';
+import { useKeptState } from '../shared/context/use-kept-state.ts';
 import { livenessReferenceTime } from '../shared/member-display/member-state.ts';
 import { FailureText } from '../shared/text/failure-text.tsx';
 import {
@@ -114,7 +116,7 @@ function GroupsInput(props: {
   readonly onPlan: (cuts: Cuts | null) => void;
 }) {
   const t = useTranslate();
-  const [text, setText] = useState('');
+  const [text, setText] = useKeptState('partition', () => '');
   const { members } = props;
   const parsed = parseGroups(text, members);
   return (

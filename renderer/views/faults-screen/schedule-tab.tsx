@@ -148,7 +148,7 @@ function Setup(props: {
     return <Message kind="empty" title={t('schedule.empty')} detail={t('schedule.emptyHelp')} />;
   const parsed = faultSchedule.safeParse({
     steps: draft.steps,
-    pauseMs: Number(draft.pause || Number.NaN) * 1_000,
+    pauseMs: Math.round(Number(draft.pause || Number.NaN) * 1_000),
     rounds: Number(draft.rounds || Number.NaN),
   });
   const start = async (schedule: FaultSchedule) => {

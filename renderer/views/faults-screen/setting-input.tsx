@@ -1,5 +1,6 @@
 /** Input for one fault parameter, with its unit and valid range. */
 
+import { useState } from 'react';
 import { faultLabel } from '#api/faults/catalogue.ts';
 import type { FaultField } from '#api/faults/fault-fields.ts';
 import type { FaultKind } from '#api/faults/faults.ts';
@@ -23,6 +24,9 @@ export function SettingInput(props: {
   const localize = useLocalize();
   const engine = useEngine();
   const { kind, field, value, isInvalid, onChange } = props;
+  // The value alone would lose what is not yet part of a number, such as the point of "0.".
+  const [typed, setTyped] = useState<string | null>(null);
+  const isTyped = typed !== null && parseFieldValue(field, typed) === value;
   const rangeHint = useRangeHint(field);
   const labelOf = (name: string) => localize(faultLabel(engine, kind, name));
   const label = labelOf(field.name);
@@ -63,10 +67,13 @@ export function SettingInput(props: {
             <TextInput
               {...ids}
               inputMode={field.type === 'number' ? 'decimal' : 'text'}
-              value={formatFieldValue(field, value)}
+              value={isTyped ? typed : formatFieldValue(field, value)}
               placeholder={field.isOptional ? t('common.none') : ''}
               aria-invalid={isInvalid}
-              onChange={({ target }) => onChange(parseFieldValue(field, target.value))}
+              onChange={({ target }) => {
+                setTyped(target.value);
+                onChange(parseFieldValue(field, target.value));
+              }}
               className="w-full min-w-0"
             />
             {unit !== null && <span className="text-xs text-ink-3">{unit}</span>}

@@ -1,4 +1,5 @@
 /** Dialog that previews the steps and blockers of a membership change, and starts it. */
+
 import { CircleAlert } from 'lucide-react';
 import { type RefObject, useState } from 'react';
 import type { ChangePlan, ChangeRequest } from '#api/ensemble/changes.ts';
@@ -6,6 +7,7 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Checkbox } from '#renderer/ui/checkbox.tsx';
 import { ConfirmPhrase } from '#renderer/ui/confirm-phrase.tsx';
+import { ConfirmButtons } from '#renderer/ui/confirmation.tsx';
 import { Dialog, DialogButtons } from '#renderer/ui/dialog.tsx';
 import { useCommand } from '../shared/commands/use-command.ts';
 import { useQuery } from '../shared/commands/use-query.ts';
@@ -74,16 +76,18 @@ export function ChangeDialog(props: {
             <Button onClick={onClose}>{t('common.cancel')}</Button>
           </ConfirmPhrase>
         </div>
+      ) : change.kind === 'replace' ? (
+        <ConfirmButtons
+          action={t('member.replace')}
+          disabled={!isReady}
+          onConfirm={() => void start()}
+          onCancel={onClose}
+        />
       ) : (
         <DialogButtons>
           <Button onClick={onClose}>{t('common.cancel')}</Button>
-          <Button
-            changes
-            tone={change.kind === 'replace' ? 'danger' : 'primary'}
-            disabled={!isReady}
-            onClick={() => void start()}
-          >
-            {change.kind === 'add' ? t('change.addAction') : t(`member.${change.kind}`)}
+          <Button changes tone="primary" disabled={!isReady} onClick={() => void start()}>
+            {change.kind === 'add' ? t('change.addAction') : t('member.promote')}
           </Button>
         </DialogButtons>
       )}

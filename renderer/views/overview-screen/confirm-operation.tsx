@@ -1,4 +1,5 @@
 /** Confirmation dialog that shows how a member operation affects the process and the quorum. */
+
 import type { RefObject } from 'react';
 import { unresponsiveAfterMs } from '#api/engine/engine-terms.ts';
 import type { EnsembleView, MemberView } from '#api/ensemble/ensemble.ts';
@@ -7,8 +8,8 @@ import { majorityOf } from '#base/majority.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectEnsemble } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { Button } from '#renderer/ui/button.tsx';
-import { Dialog, DialogButtons } from '#renderer/ui/dialog.tsx';
+import { ConfirmButtons } from '#renderer/ui/confirmation.tsx';
+import { Dialog } from '#renderer/ui/dialog.tsx';
 import { useOperations } from '../shared/context/operations-context.tsx';
 import type { ConfirmedOperation } from './confirmed-operation.ts';
 
@@ -70,20 +71,14 @@ export function ConfirmOperation(props: {
         <QuorumImpact member={member} />
         <li>{t(undo)}</li>
       </ul>
-      <DialogButtons>
-        <Button onClick={onClose}>{t('common.cancel')}</Button>
-        <Button
-          changes
-          tone="danger"
-          autoFocus
-          onClick={() => {
-            operateMember(operation, member.id);
-            onClose();
-          }}
-        >
-          {t(submit)}
-        </Button>
-      </DialogButtons>
+      <ConfirmButtons
+        action={t(submit)}
+        onConfirm={() => {
+          operateMember(operation, member.id);
+          onClose();
+        }}
+        onCancel={onClose}
+      />
     </Dialog>
   );
 }

@@ -1,6 +1,7 @@
 /** Form that starts a workload with a profile, client count and request rate. */
+
 import { Download, Play } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { type ApplicationName, applicationTitles, isApplication } from '#api/workload/applications.ts';
 import {
   clientProfile,
@@ -16,6 +17,7 @@ import { Field, Select, TextInput } from '#renderer/ui/field.tsx';
 import { ProgressBar } from '#renderer/ui/progress-bar.tsx';
 import { useCommand } from '../shared/commands/use-command.ts';
 import { useQuery } from '../shared/commands/use-query.ts';
+import { useKeptState } from '../shared/context/use-kept-state.ts';
 import { FailureText } from '../shared/text/failure-text.tsx';
 
 const sizesMiB = { kafka: 46, hdfs: 64 };
@@ -41,9 +43,9 @@ export function WorkloadForm({
 }) {
   const t = useTranslate();
   const starting = useCommand('workload.start');
-  const [profile, setProfile] = useState<WorkloadProfile>('mixed');
-  const [clients, setClients] = useState('8');
-  const [rate, setRate] = useState('50');
+  const [profile, setProfile] = useKeptState<WorkloadProfile>('workload profile', () => 'mixed');
+  const [clients, setClients] = useKeptState('workload clients', () => '8');
+  const [rate, setRate] = useKeptState('workload rate', () => '50');
   const request = workloadRequest.safeParse({
     profile,
     clients: Number(clients),

@@ -1,4 +1,5 @@
 /** Drill-only panel for unguarded operations on a stopped member's files. The drill records each one. */
+
 import { useState } from 'react';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { DirectoryAction } from '#api/faults/faults.ts';
@@ -7,7 +8,7 @@ import type { LabelKey } from '#renderer/i18n/translate.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Field, Select } from '#renderer/ui/field.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
-import { CommandButton } from '../shared/commands/command-button.tsx';
+import { ConfirmButton } from '../shared/commands/confirm-button.tsx';
 
 type Action = DirectoryAction['operation'];
 
@@ -27,25 +28,26 @@ export function FileOperationsPanel({ ensemble }: { readonly ensemble: EnsembleV
   const [member, setMember] = useState<number | null>(null);
   const [from, setFrom] = useState<number | null>(null);
   if (!isDrill) return null;
-  const down = ensemble.members.filter(
-    ({ process }) => process.kind === 'stopped' || process.kind === 'crashed',
-  );
-  const chosen = down.find(({ id }) => id === member) ?? down[0];
-  const sources = ensemble.members.filter(({ id }) => id !== chosen?.id);
+  const down = ensemble.members
+    .filter(({ process }) => process.kind === 'stopped' || process.kind === 'crashed')
+    .map(({ id }) => id);
+  // No other member takes the place of a chosen one that has been started.
+  const chosen = member ?? down[0];
+  const sources = ensemble.members.filter(({ id }) => id !== chosen);
   const source = sources.find(({ id }) => id === from) ?? sources[0];
   return (
     <Panel title={t('recovery.shell')}>
       <div className="flex flex-col gap-3 px-3 pb-3">
         <p className="text-xs text-ink-2">{t('recovery.shell.help')}</p>
-        {chosen === undefined ? (
+        {chosen === undefined || down.length === 0 ? (
           <p className="text-ink-3">{t('recovery.shell.allRunning')}</p>
         ) : (
           <>
             <div className="flex flex-wrap gap-3">
               <MemberChoice
                 label={t('recovery.shell.target')}
-                members={down.map(({ id }) => id)}
-                chosen={chosen.id}
+                members={[...new Set([...down, chosen])].sort((a, b) => a - b)}
+                chosen={chosen}
                 onChoose={setMember}
               />
               <Field
@@ -54,7 +56,10 @@ export function FileOperationsPanel({ ensemble }: { readonly ensemble: EnsembleV
                   <Select
                     {...ids}
                     value={action}
-                    onChange={({ target }) => setAction(target.value as Action)}
+                    onChange={({ target }) => {
+                      setAction(target.value as Action);
+                      setMember(chosen);
+                    }}
                   >
                     {Object.entries(actionLabels).map(([name, label]) => (
                       <option key={name} value={name}>
@@ -73,17 +78,19 @@ export function FileOperationsPanel({ ensemble }: { readonly ensemble: EnsembleV
                 />
               )}
             </div>
-            <CommandButton
-              name="directory.modify"
-              input={{
-                member: chosen.id,
-                operation: action,
-                from: action === 'copyFrom' ? (source?.id ?? null) : null,
-              }}
-              tone="danger"
-            >
-              {t(actionLabels[action])}
-            </CommandButton>
+            <div>
+              <ConfirmButton
+                name="directory.modify"
+                input={{
+                  member: chosen,
+                  operation: action,
+                  from: action === 'copyFrom' ? (source?.id ?? null) : null,
+                }}
+                label={t(actionLabels[action])}
+                question={t('recovery.shell.question', { member: chosen })}
+                disabled={!down.includes(chosen)}
+              />
+            </div>
           </>
         )}
       </div>

@@ -32,7 +32,9 @@ export function MembershipMethod(props: {
   const [changeKind, setChangeKind] = useState<MembershipAction>('replace');
   const [chosen, choose] = useState<number | null>(null);
   const fallback = ensemble.unassisted ? null : (ensemble.members[0]?.id ?? null);
-  const member = chosen ?? props.member ?? recommended ?? fallback;
+  const wanted = chosen ?? props.member ?? recommended ?? fallback;
+  // No other member takes the place of one that was removed.
+  const member = ensemble.members.some(({ id }) => id === wanted) ? wanted : null;
   const checks = useRecoveryChecks(ensemble);
   const { change } = ensemble;
   const isBusy = change !== null && (change.state === 'running' || isUnfinished(change));
@@ -47,7 +49,10 @@ export function MembershipMethod(props: {
           ensemble={ensemble}
           changeKind={changeKind}
           member={member}
-          onKindChange={setChangeKind}
+          onKindChange={(kind) => {
+            setChangeKind(kind);
+            choose(wanted);
+          }}
           onMember={choose}
         />
       ),

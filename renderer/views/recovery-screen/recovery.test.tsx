@@ -59,6 +59,25 @@ describe('Recovery screen', () => {
     expect(sentInputs('recovery.inspect')).toEqual([]);
   });
 
+  it('confirms a removal as the Overview does, and then offers to remove no member', async () => {
+    scripted.server.responses
+      .set('change.plan', { kind: 'remove', member: 1, steps: [], refusals: [] })
+      .set('change.start', null);
+    await open('#/recovery/members');
+    fireEvent.click(screen.getByRole('radio', { name: 'Remove' }));
+    await scripted.advance(0);
+    fireEvent.click(screen.getByRole('button', { name: 'Remove member 1…' }));
+    fireEvent.change(await screen.findByRole('textbox', { name: 'Type 1 to confirm' }), {
+      target: { value: '1' },
+    });
+    expect(sentInputs('change.start')).toEqual([]);
+    fireEvent.click(screen.getByRole('button', { name: 'Remove' }));
+    await scripted.advance(0);
+    expect(sentInputs('change.start')).toEqual([{ change: { kind: 'remove', member: 1 } }]);
+    await scripted.updateServer((server) => server.publish({ members: [sampleMember(2), sampleMember(3)] }));
+    expect(screen.queryByRole('button', { name: /^Remove member/ })).toBeNull();
+  });
+
   it('recommends starting members instead of forcing recovery when quorum is restorable', async () => {
     scripted.server.responses.set('recovery.inspect', sampleScan([1, 2, 3]));
     stopTwoMembers();

@@ -14,6 +14,7 @@ import { Message } from '#renderer/ui/message.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
 import { useUnavailableReason } from '../shared/capabilities/use-capability.ts';
 import { useOperations } from '../shared/context/operations-context.tsx';
+import { useKeptState } from '../shared/context/use-kept-state.ts';
 import { IdentitiesPanel } from './identities-panel.tsx';
 import { type SettingDraft, settingText, toSettingsUpdate, withSetting } from './setting-draft.ts';
 import { SettingField } from './setting-field.tsx';
@@ -49,7 +50,7 @@ function SettingsForm({
   const localize = useLocalize();
   const t = useTranslate();
   const { changeSettings } = useOperations();
-  const [draft, setDraft] = useState<SettingDraft>(new Map());
+  const [draft, setDraft] = useKeptState<SettingDraft>('settings', () => new Map());
   const [applying, setApplying] = useState(false);
   const [query, setQuery] = useState(initialQuery);
   const update = toSettingsUpdate(draft);

@@ -1,4 +1,5 @@
 /** Keyboard shortcut editor with conflict warnings. */
+
 import { RotateCcw } from 'lucide-react';
 import { type KeyboardEvent, useState } from 'react';
 import { eventChord } from '#renderer/format/keys.ts';
@@ -14,6 +15,7 @@ import {
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button, IconButton } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
+import { ConfirmDialog } from '#renderer/ui/confirmation.tsx';
 import { KeyCaps } from '#renderer/ui/key-caps.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
 import { groupLabel, shortcutGroups } from '../frame/shortcut-groups.ts';
@@ -23,6 +25,7 @@ export function ShortcutsSection() {
   const t = useTranslate();
   const { setPreferences } = useOperations();
   const { shortcuts: overrides } = useSelect(selectPreferences);
+  const [isResetting, setResetting] = useState(false);
   const [recording, setRecording] = useState<ShortcutName | null>(null);
   const rebind = (name: ShortcutName, keys: string | null) => {
     const { [name]: _, ...others } = overrides;
@@ -33,12 +36,23 @@ export function ShortcutsSection() {
     <div className="flex flex-col gap-2.5 p-2.5">
       <div className="flex items-center justify-between gap-4">
         <p className="text-ink-2">{t('shortcuts.help')}</p>
-        <Button
-          disabled={Object.keys(overrides).length === 0}
-          onClick={() => setPreferences({ shortcuts: {} })}
-        >
-          {t('shortcuts.resetAll')}
+        <Button disabled={Object.keys(overrides).length === 0} onClick={() => setResetting(true)}>
+          {t('shortcuts.resetAll')}…
         </Button>
+        {isResetting && (
+          <ConfirmDialog
+            title={t('shortcuts.resetAll')}
+            action={t('shortcuts.resetAll')}
+            changes={false}
+            onConfirm={() => {
+              setPreferences({ shortcuts: {} });
+              setResetting(false);
+            }}
+            onCancel={() => setResetting(false)}
+          >
+            {t('shortcuts.resetQuestion')}
+          </ConfirmDialog>
+        )}
       </div>
       {shortcutGroups.map(({ group, names }) => (
         <Panel key={group} title={t(groupLabel(group))}>

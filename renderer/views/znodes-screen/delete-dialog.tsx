@@ -1,10 +1,11 @@
 /** Delete dialogs. A leaf needs one click to confirm; subtrees need a preview and a typed confirmation. */
+
 import { useEffect, useState } from 'react';
 import type { ZnodeValue } from '#api/tree/znode.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import { Button } from '#renderer/ui/button.tsx';
 import { Checkbox } from '#renderer/ui/checkbox.tsx';
-import { Dialog, DialogButtons } from '#renderer/ui/dialog.tsx';
+import { ConfirmButtons } from '#renderer/ui/confirmation.tsx';
+import { Dialog } from '#renderer/ui/dialog.tsx';
 import { useCan } from '../shared/capabilities/use-can.ts';
 import { useCommand } from '../shared/commands/use-command.ts';
 import { useOperations } from '../shared/context/operations-context.tsx';
@@ -83,22 +84,15 @@ function DeleteLeaf(props: {
           {t('delete.leafChanged')}
         </p>
       )}
-      <DialogButtons>
-        <Button autoFocus onClick={onClose}>
-          {t('common.cancel')}
-        </Button>
-        <Button
-          changes
-          tone="danger"
-          disabled={isChanged || (lacksUndo && !isUnsaved)}
-          onClick={() => {
-            deleteZnode(value, isUnsaved ? 'off' : undefined);
-            onClose();
-          }}
-        >
-          {t('delete.submit')}
-        </Button>
-      </DialogButtons>
+      <ConfirmButtons
+        action={t('delete.submit')}
+        disabled={isChanged || (lacksUndo && !isUnsaved)}
+        onConfirm={() => {
+          deleteZnode(value, isUnsaved ? 'off' : undefined);
+          onClose();
+        }}
+        onCancel={onClose}
+      />
     </>
   );
 }

@@ -2,12 +2,14 @@
  * Adds and removes a few znodes to look at. It does not check whether they exist, because reading opens a session,
  * which is a write to the ensemble.
  */
+
 import { ChevronDown, FolderTree, Plus, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { encodeUtf8 } from '#base/utf8.ts';
 import { encodeBytes } from '#renderer/format/bytes.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
+import { ConfirmDialog } from '#renderer/ui/confirmation.tsx';
 import { Menu, MenuItem } from '#renderer/ui/menu.tsx';
 import { CommandError } from '../shared/commands/command-error.tsx';
 import type { CommandState } from '../shared/commands/use-command.ts';
@@ -34,6 +36,8 @@ export function SampleData() {
   const { sendCommand, navigate } = useOperations();
   const [state, setState] = useState<CommandState<'sample.added' | 'sample.removed'>>({ kind: 'idle' });
 
+  const [isRemoving, setRemoving] = useState(false);
+
   async function add(): Promise<void> {
     setState({ kind: 'running' });
     for (const sample of samples) {
@@ -46,6 +50,7 @@ export function SampleData() {
 
   /** Deletes only the samples. A znode that the user has added below them stops the removal. */
   async function remove(): Promise<void> {
+    setRemoving(false);
     setState({ kind: 'running' });
     for (const { path } of samples.toReversed()) {
       const deleted = await sendCommand('znode.delete', { path, version: -1 });
@@ -87,9 +92,19 @@ export function SampleData() {
           disabled={isRunning}
           icon={<Trash2 size="0.875rem" />}
           label={t('sample.remove')}
-          onSelect={() => void remove()}
+          onSelect={() => setRemoving(true)}
         />
       </Menu>
+      {isRemoving && (
+        <ConfirmDialog
+          title={t('sample.title')}
+          action={t('sample.remove')}
+          onConfirm={() => void remove()}
+          onCancel={() => setRemoving(false)}
+        >
+          {t('sample.removeQuestion', { path: root })}
+        </ConfirmDialog>
+      )}
     </>
   );
 }

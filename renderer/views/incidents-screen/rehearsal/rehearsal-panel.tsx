@@ -14,7 +14,6 @@ import { ProgressBar } from '#renderer/ui/progress-bar.tsx';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
 import { Section } from '../../drills-screen/panel/section.tsx';
-import { CommandButton } from '../../shared/commands/command-button.tsx';
 import { CommandError } from '../../shared/commands/command-error.tsx';
 import { ConfirmButton } from '../../shared/commands/confirm-button.tsx';
 import { useCommand } from '../../shared/commands/use-command.ts';
@@ -70,9 +69,15 @@ export function RehearsalPanel() {
       <Section title={t('rehearsal.again')}>
         <div className="flex flex-col gap-2">
           <Checkbox label={t('rehearsal.startServers')} checked={start} onChange={setStart} />
-          <CommandButton name="rehearsal.reset" input={{ start }} onDone={check.clear}>
-            {t('rehearsal.reset')}
-          </CommandButton>
+          <div>
+            <ConfirmButton
+              name="rehearsal.reset"
+              input={{ start }}
+              label={t('rehearsal.reset')}
+              question={t('rehearsal.resetQuestion')}
+              onDone={check.clear}
+            />
+          </div>
         </div>
       </Section>
       <Section title={t('copies.copies')}>

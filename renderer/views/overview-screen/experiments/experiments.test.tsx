@@ -226,6 +226,8 @@ describe('the experiments', () => {
       await click('Sample data');
       await click(item, 'menuitem');
     }
+    expect(sent(/^znode.delete/)).toEqual([]);
+    await click('Remove it');
     screen.getByText('Removed /muster-sample');
     const paths = (name: RegExp) => sent(name).map(({ input }) => (input as { path: string }).path);
     expect(paths(/^znode.create/).every((path) => path.startsWith('/muster-sample'))).toBe(true);

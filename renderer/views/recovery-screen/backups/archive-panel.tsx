@@ -1,10 +1,11 @@
 /** The size of the archive, and deletion of selected entries after a preview. */
+
 import { useState } from 'react';
 import { toArchiveListing } from '#api/recovery/archive.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Checkbox } from '#renderer/ui/checkbox.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
-import { CommandButton } from '../../shared/commands/command-button.tsx';
+import { ConfirmButton } from '../../shared/commands/confirm-button.tsx';
 import { useQuery } from '../../shared/commands/use-query.ts';
 import { FailureText } from '../../shared/text/failure-text.tsx';
 import { useFormats } from '../../shared/text/use-formats.ts';
@@ -33,12 +34,15 @@ export function ArchivePanel() {
           />
         ))}
         {names.length > 0 && (
-          <>
-            <p className="text-warn">{t('archive.preview', { size: bytes(selected.sizeBytes) })}</p>
-            <CommandButton name="archive.prune" input={{ names }} tone="danger" onDone={refetch}>
-              {t('archive.delete')}
-            </CommandButton>
-          </>
+          <div>
+            <ConfirmButton
+              name="archive.prune"
+              input={{ names }}
+              label={t('archive.delete')}
+              question={t('archive.preview', { size: bytes(selected.sizeBytes) })}
+              onDone={refetch}
+            />
+          </div>
         )}
       </div>
     </Panel>

@@ -1,4 +1,5 @@
 /** Details and actions for the selected backup. */
+
 import { type ReactNode, useState } from 'react';
 import type { BackupView } from '#api/recovery/backups.ts';
 import { hexId } from '#base/ids.ts';
@@ -8,6 +9,7 @@ import { Checkbox } from '#renderer/ui/checkbox.tsx';
 import { FactList } from '#renderer/ui/fact-list.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
 import { CommandButton } from '../../shared/commands/command-button.tsx';
+import { ConfirmButton } from '../../shared/commands/confirm-button.tsx';
 import { PathField } from '../../shared/commands/path-field.tsx';
 import { useOperations } from '../../shared/context/operations-context.tsx';
 import { ServerText } from '../../shared/text/server-text.tsx';
@@ -18,7 +20,7 @@ import { rangesLostWithout } from './restore-coverage.ts';
 import { triggerLabels } from './trigger-labels.ts';
 import type { CoverageOptions } from './use-coverage.ts';
 
-type Section = 'compare' | 'copy' | 'delete';
+type Section = 'compare' | 'copy';
 
 export function BackupPanel(props: {
   readonly backup: BackupView;
@@ -55,11 +57,16 @@ export function BackupPanel(props: {
           </CommandButton>
           {sectionButton('compare', t('backups.compare'))}
           {sectionButton('copy', t('backups.copy'))}
-          {sectionButton('delete', t('backups.delete'))}
+          <ConfirmButton
+            name="backup.delete"
+            input={{ backup: backup.name }}
+            label={t('backups.delete')}
+            question={<DeletionLoss backup={backup} coverage={coverage} />}
+            onDone={onChanged}
+          />
         </div>
         {openSection === 'compare' && <CompareSection backup={backup} backups={coverage.backups} />}
         {openSection === 'copy' && <CopySection backup={backup} />}
-        {openSection === 'delete' && <DeleteSection backup={backup} coverage={coverage} onDone={onChanged} />}
       </div>
     </Panel>
   );
@@ -130,11 +137,7 @@ function CopySection({ backup }: { readonly backup: BackupView }) {
 }
 
 /** Confirms the deletion of a backup and lists the restore points that would be lost. */
-function DeleteSection(props: {
-  readonly backup: BackupView;
-  readonly coverage: CoverageOptions;
-  readonly onDone: () => void;
-}) {
+function DeletionLoss(props: { readonly backup: BackupView; readonly coverage: CoverageOptions }) {
   const t = useTranslate();
   const { dateTime } = useFormats();
   const { backup, coverage } = props;
@@ -153,9 +156,6 @@ function DeleteSection(props: {
           ))}
         </ul>
       )}
-      <CommandButton name="backup.delete" input={{ backup: backup.name }} tone="danger" onDone={props.onDone}>
-        {t('backups.delete.submit')}
-      </CommandButton>
     </div>
   );
 }

@@ -77,9 +77,9 @@ describe('Backups screen', () => {
   it('shows gaps in coverage and warns before deleting a backup', async () => {
     await open('#/backups/b20.gz');
     screen.getByText('1 gap not covered by any log or backup');
-    fireEvent.click(screen.getByRole('button', { name: 'Delete' }));
+    fireEvent.click(screen.getByRole('button', { name: 'Delete…' }));
     screen.getByText(/Restore points between .* will also be lost/);
-    fireEvent.click(screen.getByRole('button', { name: 'Delete this backup' }));
+    fireEvent.click(screen.getByRole('button', { name: 'Delete' }));
     await scripted.advance(0);
     expect(sentInputs('backup.delete')).toEqual([{ backup: 'b20.gz' }]);
   });
@@ -103,6 +103,23 @@ describe('Backups screen', () => {
     const source = { backup: null, upTo: '8589934689', path: '/config', existing: 'replace' };
     expect(sentInputs('backup.restore')).toEqual([{ ...source, confirm: null }]);
     screen.getByText('Restore complete');
+  });
+
+  it('keeps the chosen rule when the path changes, and offers no restore for another path than the typed one', async () => {
+    await open('#/backups/b20.gz?path=/');
+    const path = screen.getByRole('textbox', { name: 'Path to restore' });
+    fireEvent.click(screen.getByRole('radio', { name: 'Add missing only' }));
+    fireEvent.change(path, { target: { value: '/app/' } });
+    fireEvent.submit(path);
+    await scripted.advance(0);
+    expect(screen.queryByRole('button', { name: /^Restore \// })).toBeNull();
+    fireEvent.change(path, { target: { value: '/app' } });
+    fireEvent.submit(path);
+    await scripted.advance(0);
+    expect(path.isConnected).toBe(true);
+    fireEvent.click(screen.getByRole('button', { name: 'Restore /app' }));
+    await scripted.advance(0);
+    expect(sentInputs('backup.restore')).toMatchObject([{ path: '/app', existing: 'keep' }]);
   });
 
   it('requires the typed path before overwriting data', async () => {

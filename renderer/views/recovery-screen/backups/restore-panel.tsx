@@ -15,6 +15,7 @@ import { Panel } from '#renderer/ui/panel.tsx';
 import { Segmented } from '#renderer/ui/segmented.tsx';
 import { useFreshQuery } from '../../shared/commands/use-fresh-query.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
+import { useKeptState } from '../../shared/context/use-kept-state.ts';
 import { LostWritesList } from '../../shared/lost-writes/lost-writes-list.tsx';
 import { FailureText } from '../../shared/text/failure-text.tsx';
 import { useFormats } from '../../shared/text/use-formats.ts';
@@ -40,8 +41,13 @@ export function RestorePanel(props: {
 }) {
   const t = useTranslate();
   const { list, backup, restoring, onDone } = props;
-  const [existing, setExisting] = useState<ExistingRule>('replace');
-  const [outcome, setOutcome] = useState<RestoreOutcome | null>(null);
+  const [existing, setExisting] = useKeptState<ExistingRule>('restore rule', () => 'replace');
+  const [edit, setEdit] = useState<{ readonly of: string; readonly text: string } | null>(null);
+  const input = edit?.of === restoring.path ? edit.text : restoring.path;
+  const choice = `${existing} ${restoring.path}`;
+  const [done, setDone] = useState<{ readonly choice: string; readonly outcome: RestoreOutcome } | null>(
+    null,
+  );
   const upTo = restoring.before === null ? null : String(BigInt(restoring.before) - 1n);
   const source = { backup, upTo };
   const request = { ...source, path: restoring.path, existing, confirm: null };
@@ -50,7 +56,12 @@ export function RestorePanel(props: {
     <Panel title={t('restore.preview')}>
       <div className="flex flex-col gap-3 px-3 pb-3">
         <SourceSummary list={list} backup={backup} before={restoring.before} />
-        <PathInput backup={backup} restoring={restoring} />
+        <PathInput
+          backup={backup}
+          restoring={restoring}
+          input={input}
+          onInput={(text) => setEdit(text === null ? null : { of: restoring.path, text })}
+        />
         <div className="flex flex-col items-start gap-1">
           <Segmented<ExistingRule>
             label={t('restore.rule')}
@@ -66,18 +77,19 @@ export function RestorePanel(props: {
             {t(isFullRestore ? 'restore.rule.wholeHelp' : rules[existing])}
           </p>
         </div>
-        {outcome === null ? (
+        {/* The plan and its button are for the committed path, so they are hidden while another one is typed. */}
+        {input !== restoring.path ? null : done?.choice !== choice ? (
           <Plan
-            key={existing}
+            key={choice}
             request={request}
             isFullRestore={isFullRestore}
-            onDone={(value) => {
-              setOutcome(value);
+            onDone={(outcome) => {
+              setDone({ choice, outcome });
               onDone();
             }}
           />
         ) : (
-          <RestoreResult outcome={outcome} path={restoring.path} />
+          <RestoreResult outcome={done.outcome} path={restoring.path} />
         )}
       </div>
     </Panel>
@@ -141,17 +153,22 @@ function SourceSummary(props: {
 function PathInput({
   backup,
   restoring,
+  input,
+  onInput,
 }: {
   readonly backup: string | null;
   readonly restoring: RestoreRouteTarget;
+  readonly input: string;
+  /** Null once the input is committed. */
+  readonly onInput: (text: string | null) => void;
 }) {
   const t = useTranslate();
   const { replace } = useOperations();
-  const [input, setInput] = useState(restoring.path);
   const isPath = pathPattern.test(input);
   const commit = (): void => {
-    if (isPath && input !== restoring.path)
-      replace({ screen: 'backups', backup, restoring: { ...restoring, path: input } });
+    if (!isPath || input === restoring.path) return;
+    replace({ screen: 'backups', backup, restoring: { ...restoring, path: input } });
+    onInput(null);
   };
   return (
     <form
@@ -168,7 +185,7 @@ function PathInput({
             {...ids}
             className="font-mono"
             value={input}
-            onChange={({ target }) => setInput(target.value)}
+            onChange={({ target }) => onInput(target.value)}
             onBlur={commit}
           />
         )}

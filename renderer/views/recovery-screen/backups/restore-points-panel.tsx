@@ -41,7 +41,9 @@ export function RestorePointsPanel(props: {
   const [pathInput, setPathInput] = useState('/');
   const [changeType, setChangeType] = useState<'deleted' | 'any'>('deleted');
   const [path, setPath] = useState('/');
-  const commitPath = (): void => setPath(pathPattern.test(pathInput) ? pathInput : '/');
+  const wanted = pathInput || '/';
+  const isPath = pathPattern.test(wanted);
+  const commitPath = (): void => setPath(isPath ? wanted : path);
   const choose = ({ path: top, first }: PastOperation): void =>
     navigate({ screen: 'backups', backup: null, restoring: { path: top, before: first.zxid } });
   return (
@@ -65,6 +67,7 @@ export function RestorePointsPanel(props: {
           />
           <Field
             label={t('restore.below')}
+            error={isPath ? null : t('restore.pathInvalid')}
             control={(ids) => (
               <TextInput
                 {...ids}

@@ -56,7 +56,7 @@ export function RestoreScreen(props: {
         <RestorePointsPanel list={list} backup={backup} restoring={restoring} />
         {isSelected ? (
           <RestorePanel
-            key={`${backup} ${restoring.path} ${restoring.before}`}
+            key={`${backup} ${restoring.before}`}
             list={list}
             backup={backup}
             restoring={restoring}

@@ -1,11 +1,13 @@
 /** The files of a server, with buttons that copy them, move them aside and back, or make them writable. */
+
 import { Archive, ArchiveRestore, Copy, File, FileX, Folder, Link, LockOpen } from 'lucide-react';
 import { useState } from 'react';
 import { asideFolder, type ServerFile } from '#api/ensemble/server-files.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import { Button, IconButton } from '#renderer/ui/button.tsx';
+import { IconButton } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
-import { Dialog, DialogButtons } from '#renderer/ui/dialog.tsx';
+import { ConfirmButtons } from '#renderer/ui/confirmation.tsx';
+import { Dialog } from '#renderer/ui/dialog.tsx';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
 import { CommandError } from '../../shared/commands/command-error.tsx';
 import { useCommand } from '../../shared/commands/use-command.ts';
@@ -198,12 +200,12 @@ function ConfirmMove(props: {
     >
       <p className="text-ink-2">{t(move.effect, { member })}</p>
       <CommandError state={state} className="mt-3" />
-      <DialogButtons>
-        <Button onClick={onClose}>{t('common.cancel')}</Button>
-        <Button changes tone="danger" disabled={state.kind === 'running'} onClick={() => void confirm()}>
-          {t(move.label)}
-        </Button>
-      </DialogButtons>
+      <ConfirmButtons
+        action={t(move.label)}
+        disabled={state.kind === 'running'}
+        onConfirm={() => void confirm()}
+        onCancel={onClose}
+      />
     </Dialog>
   );
 }

@@ -4,8 +4,8 @@ import type { SessionView } from '#api/tree/sessions.ts';
 import { escapeControls } from '#base/command-text.ts';
 import { hexId } from '#base/ids.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import { Button } from '#renderer/ui/button.tsx';
-import { Dialog, DialogButtons } from '#renderer/ui/dialog.tsx';
+import { ConfirmButtons } from '#renderer/ui/confirmation.tsx';
+import { Dialog } from '#renderer/ui/dialog.tsx';
 import { CommandError } from '../../shared/commands/command-error.tsx';
 import { useCommand } from '../../shared/commands/use-command.ts';
 
@@ -53,22 +53,17 @@ export function ExpireDialog(props: {
         </ul>
       )}
       <CommandError state={state} className="mt-3" />
-      <DialogButtons>
-        <Button onClick={close}>{t('common.cancel')}</Button>
-        <Button
-          changes
-          tone="danger"
-          disabled={state.kind === 'running'}
-          onClick={async () => {
-            const outcome = await send({ session: session.id });
-            if (!outcome.ok) return;
-            close();
-            props.onExpired();
-          }}
-        >
-          {t(state.kind === 'running' ? 'sessions.expiring' : 'sessions.expireNow')}
-        </Button>
-      </DialogButtons>
+      <ConfirmButtons
+        action={t(state.kind === 'running' ? 'sessions.expiring' : 'sessions.expireNow')}
+        disabled={state.kind === 'running'}
+        onConfirm={async () => {
+          const outcome = await send({ session: session.id });
+          if (!outcome.ok) return;
+          close();
+          props.onExpired();
+        }}
+        onCancel={close}
+      />
     </Dialog>
   );
 }

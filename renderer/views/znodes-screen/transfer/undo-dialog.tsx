@@ -11,7 +11,8 @@ import { normalizeZnodePath } from '#renderer/format/znode-path.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Checkbox } from '#renderer/ui/checkbox.tsx';
-import { Dialog, DialogButtons } from '#renderer/ui/dialog.tsx';
+import { ConfirmButtons } from '#renderer/ui/confirmation.tsx';
+import { Dialog } from '#renderer/ui/dialog.tsx';
 import { Field, Select, TextInput } from '#renderer/ui/field.tsx';
 import { CommandError } from '../../shared/commands/command-error.tsx';
 import { CommandResultView } from '../../shared/commands/command-result-view.tsx';
@@ -161,14 +162,12 @@ function ConfirmForget(props: {
       <p className="font-medium break-words">{labelOf(props.write)}</p>
       <p role="alert">{t('undo.forgetQuestion')}</p>
       <CommandError state={state} />
-      <DialogButtons>
-        <Button autoFocus onClick={props.onCancel}>
-          {t('common.cancel')}
-        </Button>
-        <Button changes tone="danger" disabled={state.kind === 'running'} onClick={() => void forget()}>
-          {t('undo.forget')}
-        </Button>
-      </DialogButtons>
+      <ConfirmButtons
+        action={t('undo.forget')}
+        disabled={state.kind === 'running'}
+        onConfirm={() => void forget()}
+        onCancel={props.onCancel}
+      />
     </div>
   );
 }
