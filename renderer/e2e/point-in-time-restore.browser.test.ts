@@ -66,7 +66,7 @@ describe.skipIf(!hasChromium)('point-in-time restore', () => {
     await page.getByRole('button', { name: 'Show differences' }).click();
     await page.getByRole('treeitem', { name: /limits/ }).click();
     await page.getByRole('region', { name: limits }).getByText('{"revision":9}').waitFor();
-    await page.getByRole('button', { name: 'Delete', exact: true }).click();
+    await page.getByRole('button', { name: 'Delete…', exact: true }).click();
     await page.getByText(/will be permanently deleted/).waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
   });

@@ -1,5 +1,5 @@
 /** How every destructive action is confirmed: its consequence, then Cancel, which has the focus, and a red button. */
-import type { ReactNode } from 'react';
+import { type ReactNode, useRef } from 'react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from './button.tsx';
 import { Dialog, DialogButtons } from './dialog.tsx';
@@ -34,8 +34,9 @@ export function ConfirmDialog({
   ...buttons
 }: ConfirmProps & { readonly title: string; readonly children: ReactNode }) {
   const t = useTranslate();
+  const opener = useRef(document.activeElement instanceof HTMLElement ? document.activeElement : null);
   return (
-    <Dialog title={title} closeLabel={t('common.close')} open onClose={buttons.onCancel}>
+    <Dialog returnTo={opener} title={title} closeLabel={t('common.close')} open onClose={buttons.onCancel}>
       <div className="flex flex-col gap-2 break-words">{children}</div>
       <ConfirmButtons {...buttons} />
     </Dialog>

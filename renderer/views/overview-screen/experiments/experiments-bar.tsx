@@ -56,7 +56,7 @@ export function ExperimentsBar({ account }: { readonly account: ShownFailure }) 
           <FaultDialog returnTo={moreButton} onClose={close} />
         </DialogBoundary>
       )}
-      <TrafficChoice />
+      {!isFirst && <TrafficChoice />}
       <span aria-hidden className="px-0.5 text-xs text-ink-3 @max-5xl:hidden">
         {t('experiment.repair')}
       </span>

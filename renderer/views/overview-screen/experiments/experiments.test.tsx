@@ -161,6 +161,7 @@ describe('the experiments', () => {
       fireEvent.change(screen.getByRole('combobox', { name: 'Traffic' }), { target: { value } });
       await click(/^Choose the traffic/);
     };
+    await click(/Kill the leader/);
     await choose('finance');
     await click(/Kill the leader/);
     await scripted.updateServer(() => {
@@ -174,6 +175,7 @@ describe('the experiments', () => {
     await choose('iot');
     await scripted.advance(0);
     expect(sent(/^workload/)).toMatchObject([
+      { name: 'workload.start', input: { profile: 'mixed' } },
       { name: 'workload.start', input: { profile: 'finance' } },
       { name: 'workload.stop' },
       { name: 'workload.start', input: { profile: 'iot' } },

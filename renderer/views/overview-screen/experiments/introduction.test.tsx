@@ -27,7 +27,7 @@ async function tooltipOf(element: HTMLElement): Promise<string | null> {
 it('says what Muster is, and offers each experiment once, as its question', async () => {
   const bar = screen.getByRole('region', { name: 'Experiments' });
   expect(bar.textContent).toMatch(/^Muster runs a ZooKeeper-compatible .* stores the same tree of znodes/);
-  expect(screen.queryByRole('combobox', { name: 'Traffic' })).toBeNull();
+  expect(screen.queryByRole('button', { name: /traffic/ })).toBeNull();
   fireEvent.click(screen.getByRole('button', { name: 'Kill the leader Who takes over, and how fast?' }));
   expect(document.activeElement).toBe(bar);
   await scripted.advance(0);

@@ -7,7 +7,7 @@ import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectIsLive } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
-import { Dialog, DialogButtons } from '#renderer/ui/dialog.tsx';
+import { ConfirmDialog } from '#renderer/ui/confirmation.tsx';
 import { CommandError } from '../commands/command-error.tsx';
 import type { CommandState } from '../commands/use-command.ts';
 import { MusterCommand } from '../context/host-context.tsx';
@@ -88,27 +88,21 @@ export function StepButton(props: {
             : 'w-full text-xs'
         }
       />
-      <Dialog
-        title={title}
-        closeLabel={t('common.close')}
-        open={held !== null && !isRunning}
-        onClose={() => hold(null)}
-      >
-        <div className="flex flex-col gap-2">
+      {held !== null && !isRunning && (
+        <ConfirmDialog
+          title={title}
+          action={title}
+          onConfirm={() => void take(step)}
+          onCancel={() => hold(null)}
+        >
           {step.preview.map((line) => (
             <p key={String(line)} className="wrap-anywhere">
               <ServerText text={line} />
             </p>
           ))}
           <StepCommands calls={step.calls} />
-        </div>
-        <DialogButtons>
-          <Button onClick={() => hold(null)}>{t('common.cancel')}</Button>
-          <Button changes tone="danger" onClick={() => void take(step)}>
-            {title}
-          </Button>
-        </DialogButtons>
-      </Dialog>
+        </ConfirmDialog>
+      )}
     </>
   );
 }
