@@ -44,7 +44,7 @@ export const clientUnsentBytesMax = 16 * 1024 * 1024;
 export const clientsUnsentBytesMax = 256 * 1024 * 1024;
 
 /** Watch memory per member: enough for a million watches on typical paths. */
-export const watchBytesMax = 256 * 1024 * 1024;
+export const watchBytesMax = 512 * 1024 * 1024;
 
 /** Distinct names in the quota violation counters. Limited because clients choose the names. */
 export const quotaRefusalNamesMax = 1_000;

@@ -4,6 +4,7 @@
  */
 
 import { z } from 'zod';
+import { aclEntriesMax } from '#base/limits.ts';
 import { textEncodings } from '#base/text-encodings.ts';
 import { decimalId } from '../bytes.ts';
 import { copyLogin } from '../copy-login.ts';
@@ -25,7 +26,6 @@ import { treeUsage } from './tree-usage.ts';
 import { treeWarnings } from './tree-warnings.ts';
 import { undoId, undoOption, writeImpact, writeResult } from './write-impact.ts';
 import { znodeAcl, znodePath } from './znode.ts';
-import { aclEntriesMax } from './znode-commands.ts';
 
 /** Limits the list only; the count includes all matches. */
 export const hitsListedMax = 1_000;

@@ -1,13 +1,13 @@
 /** API commands for ACLs, znode history and the console's authentication. */
 
 import { z } from 'zod';
+import { aclEntriesMax } from '#base/limits.ts';
 import { decimalId, encodedBytes } from '../bytes.ts';
 import { logOperation } from '../history/log.ts';
 import { singleWriteResult, undoOption } from './write-impact.ts';
 import { znodeAcl, znodePath, znodeStat } from './znode.ts';
 
 export const aclsReadMax = 1_000;
-export const aclEntriesMax = 500;
 /** Limits per history response. */
 export const historyChangesMax = 500;
 export const historyDataBytesMax = 768 * 1024;

@@ -66,9 +66,7 @@ export function addSessionCommands(program: Command): void {
 
 async function list(options: TargetOptions & { readonly rates?: true }): Promise<void> {
   await withTarget(options, async (client) => {
-    const response = await (options.rates
-      ? measureRates(client)
-      : client.send('session.list', { after: null, count: sessionsListedMax }));
+    const response = await (options.rates ? measureRates(client) : allSessions(client));
     if (!response.ok) return response;
     printResult(formatOf(options), {
       human: describeList(response.value),
@@ -94,7 +92,7 @@ async function allSessions({ send }: TargetClient): Promise<Result<SessionList, 
     const page = await send('session.list', { after: sessions.at(-1)?.id ?? null, count: sessionsListedMax });
     if (!page.ok) return page;
     sessions.push(...page.value.sessions);
-    if (page.value.next === null) return ok({ ...page.value, sessions });
+    if (page.value.next === null) return ok({ ...page.value, total: sessions.length, sessions });
   }
 }
 
@@ -150,7 +148,7 @@ async function expire(target: string, options: InstanceOptions): Promise<void> {
 
 async function listWatches(text: string, options: TargetOptions): Promise<void> {
   await withTarget(options, async (client) => {
-    const response = await client.send('watch.list', { text, member: null, count: 200 });
+    const response = await client.send('watch.list', { text, member: null, count: sessionsListedMax });
     if (!response.ok) return response;
     printResult(formatOf(options), {
       human: describeWatches(response.value) + (await watchLimits(client)),
@@ -168,14 +166,12 @@ async function watchLimits({ send, connection }: TargetClient): Promise<string> 
 
 function describeList({ sessions, total, member, leads }: SessionList): string {
   if (total === 0) return 'No sessions.';
-  const more = total - sessions.length;
   const rateHeading = sessions.some((session) => 'perSecond' in session) ? ['requests/s'] : [];
   return [
     table([
       ['session', 'client', 'member', 'timeout', 'expires in', 'ephemerals', ...rateHeading, 'name'],
       ...sessions.map(rowOf),
     ]),
-    ...(more > 0 ? ['', `and ${more} more; see the Sessions screen in the console`] : []),
     ...(leads ? [] : ['', `Sessions do not expire while there is no leader. Source: member ${member}.`]),
   ].join('\n');
 }
@@ -198,13 +194,17 @@ function rowOf(session: SessionView & Partial<RatedSession>) {
 function describeSession(id: string, { session, ephemerals, watches, watchError }: SessionDetail): string {
   if (session === null) return `Session ${hexId(id)} does not exist or has expired.`;
   const more = session.ephemerals - ephemerals.length;
+  const watchCount = session.client.kind === 'connected' ? session.client.watches : null;
+  const total = watchCount === null ? '' : `, of ${countText(watchCount, 'watch', 'watches')}`;
   return [
     describeList({ sessions: [session], total: 1, next: null, atMs: 0, member: 0, applied: 0, leads: true }),
     ...section('Ephemeral znodes', [...ephemerals, ...(more > 0 ? [`and ${more} more`] : [])]),
-    ...section(
-      'Watches',
-      watches.map(({ path, kinds }) => (kinds.length === 0 ? path : `${path} (${kinds.join(', ')})`)),
-    ),
+    ...section('Watches', [
+      ...watches.map(({ path, kinds }) => (kinds.length === 0 ? path : `${path} (${kinds.join(', ')})`)),
+      ...(watches.length < sessionsListedMax
+        ? []
+        : [`Only the first ${sessionsListedMax} paths are listed${total}.`]),
+    ]),
     ...section(
       'Watches could not be listed',
       watchError ? [`${shown(watchError.what)} ${shown(watchError.todo)}`] : [],
@@ -228,7 +228,9 @@ function describeWatches({ paths, more, errors = [] }: WatchList): string {
   );
   return [
     rows.length === 0 ? 'No watches found.' : table([['path', 'session', 'member', 'type', ''], ...rows]),
-    ...(more ? ['', 'More paths exist. Specify part of a path to filter them.'] : []),
+    ...(more
+      ? ['', `Only the first ${paths.length} paths are listed. Specify part of a path to filter them.`]
+      : []),
     ...section(
       'The watches of some members are not listed',
       errors.map(({ what, todo }) => `${shown(what)} ${shown(todo)}`),

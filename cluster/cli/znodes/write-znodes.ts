@@ -269,7 +269,7 @@ async function readData(
     // The console of a local ensemble would not accept the request either.
     const isTooLarge = connection === undefined && bytes.length > clientFrameBytesMax;
     return isTooLarge
-      ? fail(toCliFailure(znodesErrors.aboveMaxBuffer({ size: bytes.length, path })))
+      ? fail(toCliFailure(znodesErrors.aboveLocalLimit({ size: bytes.length, path })))
       : ok(encode(bytes));
   } catch (failure) {
     const problem = failure instanceof Error ? failure.message : String(failure);

@@ -84,7 +84,8 @@ const sentences: Readonly<Record<string, string | ((fields: TraceFields) => stri
   clientTooSlow:
     'Closing the connection of {client} (session {session}): {reason} bytes of responses are unread',
   authenticationRefused: 'Authentication failed for {address}: {reason}',
-  tooManyWatches: 'Rejected a watch of session {session}: the server has {watches} watches',
+  tooManyWatches:
+    'Disconnected session {session}: the {watches} watches of this server exceed its watch memory[ of {limitMiB} MiB]',
   quotaExceeded: 'Quota exceeded on {path}',
   acceptFailed: 'Could not accept a connection: {reason}',
   noIpv6Loopback: 'Listening on IPv4 only: {reason}',

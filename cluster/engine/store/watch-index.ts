@@ -14,8 +14,9 @@ export interface WatchListing<Watcher> {
   readonly byWatcher: ReadonlyMap<Watcher, ReadonlySet<string>>;
 }
 
-/** Measured memory per watch, excluding its path. */
-const watchBytes = 240;
+/** The measured resident memory of a watch without the text of its path, and that of each watched path. */
+const watchBytes = 100;
+const pathBytes = 380;
 
 const none: readonly never[] = [];
 
@@ -33,7 +34,7 @@ export class WatchIndex<Watcher> implements WatchListing<Watcher> {
 
   /** Estimated memory use. */
   get bytes(): number {
-    return this.#bytes;
+    return this.#bytes + pathBytes * this.#byPath.size;
   }
 
   get byPath(): ReadonlyMap<string, ReadonlyMap<Watcher, WatchModes>> {

@@ -51,6 +51,14 @@ export const znodesErrors = defineErrors('znodes', {
     meaning: 'Apache ZooKeeper can fail to write or load a snapshot of such a tree. Nothing was changed.',
     todo: 'Remove the deepest znodes from the source.',
   },
+  aboveLocalLimit: {
+    code: 'badArguments',
+    reason: 'requestTooLarge',
+    what: 'The {size} bytes for {path} exceed the default packet size limit, `jute.maxbuffer`.',
+    meaning:
+      'Muster writes at most 1,048,575 bytes to a local ensemble, even if its members accept more. Nothing was changed.',
+    todo: 'Store less data in the znode, or raise the limit of the ensemble and write the value with your own client.',
+  },
   aboveMaxBuffer: {
     code: 'badArguments',
     reason: 'requestTooLarge',

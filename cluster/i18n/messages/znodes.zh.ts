@@ -39,6 +39,11 @@ export const znodes: Translation<typeof znodesMessages> & ErrorTranslation<typeo
     meaning: 'Apache ZooKeeper 可能无法写入或加载这种树的快照。未做任何更改。',
     todo: '请从来源中移除最深的 Znode。',
   },
+  aboveLocalLimit: {
+    what: '{path} 的 {size} 字节超过了数据包大小上限 `jute.maxbuffer` 的默认值。',
+    meaning: '即使成员接受更大的数据包，Muster 向本地集群写入的值也不超过 1,048,575 字节。未做任何更改。',
+    todo: '请减少该 Znode 的数据，或调高集群的上限后用自己的客户端写入。',
+  },
   aboveMaxBuffer: {
     what: '{path} 的 {size} 字节超过了服务器的数据包大小上限 `jute.maxbuffer`。',
     meaning: '默认值为 1,048,575 字节。未做任何更改。',

@@ -44,7 +44,8 @@ export function changeWatches(
 /** Disconnecting the client also frees all of its watches. */
 function enforceWatchLimit({ watches, trace }: WatchHost, watcher: ClosableWatcher): void {
   if (watches.bytes <= watchBytesMax) return;
-  trace.emit('warn', 'tooManyWatches', { session: hex(watcher.session), watches: watches.count });
+  const limitMiB = watchBytesMax / 2 ** 20;
+  trace.emit('warn', 'tooManyWatches', { session: hex(watcher.session), watches: watches.count, limitMiB });
   watcher.end();
 }
 

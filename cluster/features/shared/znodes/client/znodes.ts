@@ -212,8 +212,9 @@ function createWrites(
     acl: unknown = null,
   ): Promise<ApiError | null> {
     if (length <= clientFrameBytesMax) return null;
+    if (!isRemote) return znodesErrors.aboveLocalLimit({ size: length, path });
     const bytes = length + Buffer.byteLength(path + JSON.stringify(acl)) + packetOverheadBytes;
-    const accepted = isRemote ? await runRequest(path, (client) => client.acceptsPacket(bytes)) : ok(false);
+    const accepted = await runRequest(path, (client) => client.acceptsPacket(bytes));
     if (!accepted.ok) return accepted.error;
     return accepted.value ? null : znodesErrors.aboveMaxBuffer({ size: length, path });
   }
