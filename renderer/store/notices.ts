@@ -26,7 +26,11 @@ export function reduceNotices(state: readonly Notice[], action: Action): readonl
     case 'operation.started': {
       const { id, operation, atMs: startedAtMs } = action;
       const notice: Notice = { id, operation, startedAtMs, outcome: { kind: 'pending' } };
-      return [...state, notice].slice(-noticesMax);
+      // A retry takes the place of the failure.
+      const others = state.filter(
+        (it) => it.outcome.kind !== 'failed' || JSON.stringify(it.operation) !== JSON.stringify(operation),
+      );
+      return [...others, notice].slice(-noticesMax);
     }
     case 'operation.finished':
       return setOutcome(

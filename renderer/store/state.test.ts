@@ -99,6 +99,12 @@ describe('notices', () => {
     expect(run([{ kind: 'clock.ticked', nowMs: noon + 4_001 }], done).notices).toHaveLength(0);
   });
 
+  it('drop a failure when the same operation is tried again', () => {
+    const failure = { code: 'noQuorum', what: '' } as const;
+    const failed = run([started, { kind: 'operation.failed', id: 1, failure, atMs: noon }]);
+    expect(run([{ ...started, id: 2 }], failed).notices.map(({ id }) => id)).toEqual([2]);
+  });
+
   it('stay after a failure until dismissed', () => {
     const failure = { code: 'noQuorum', what: '' } as const;
     const failed = run([

@@ -108,6 +108,7 @@ export const en = {
   'shortcuts.ends': 'First or last row',
 
   'notice.region': 'Operations',
+  'notice.showReason': 'Show why',
   'notice.running': 'Running',
   'notice.done': 'Done',
   'notice.failed': 'Failed',

@@ -105,6 +105,7 @@ export const zh = {
   'shortcuts.ends': '第一项和最后一项',
 
   'notice.region': '操作',
+  'notice.showReason': '查看原因',
   'notice.running': '进行中',
   'notice.done': '完成',
   'notice.failed': '失败',

@@ -134,6 +134,7 @@ export const en = {
   'change.promote': 'Promote member {member}',
   'change.replace': 'Replace member {member}',
   'change.remove': 'Remove member {member}',
+  'change.planning': 'Choosing the number and the ports of the new member…',
   'change.effect.add':
     'Starts member {member} on this machine with its own ports. It then synchronizes from the leader.',
   'change.effect.promote': 'Member {member} becomes a voter and counts toward the quorum.',

@@ -131,6 +131,7 @@ export const zh = {
   'change.promote': '提升成员 {member}',
   'change.replace': '替换成员 {member}',
   'change.remove': '移除成员 {member}',
+  'change.planning': '正在为新成员选择编号和端口…',
   'change.effect.add': '成员 {member} 将在本机启动，使用自己的端口，并从领导者接收全部数据。',
   'change.effect.promote': '成员 {member} 将成为投票成员，并计入法定人数。',
   'change.effect.replace': '归档成员 {member} 的数据目录。该成员将以空目录重新加入，并从领导者同步数据。',

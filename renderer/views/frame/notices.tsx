@@ -1,8 +1,9 @@
 /** Toasts for recent operations. Successes disappear automatically; failures and warnings stay until dismissed. */
 
 import { CircleAlert, CircleCheck, LoaderCircle, X } from 'lucide-react';
-import { lazy, Suspense } from 'react';
+import { lazy, Suspense, useEffect, useState } from 'react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import type { Failure } from '#renderer/store/failure.ts';
 import type { Notice, Outcome } from '#renderer/store/notices.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { useOperations } from '../shared/context/operations-context.tsx';
@@ -13,6 +14,8 @@ import { TreeWarnings } from '../shared/text/tree-warnings.tsx';
 const WatchNotice = lazy(async () => ({
   default: (await import('../znodes-screen/changes/watch-notice.tsx')).WatchNotice,
 }));
+
+const unfoldedMs = 20_000;
 
 const icons = {
   pending: <LoaderCircle size="1rem" className="animate-[turn_1s_linear_infinite] text-ink-3" aria-hidden />,
@@ -46,18 +49,14 @@ function NoticeCard({ notice }: { readonly notice: Notice }) {
   return (
     <div className="pointer-events-auto flex max-w-full animate-[appear_120ms_ease-out] items-start gap-2 rounded-lg bg-surface py-2 pr-2 pl-3 shadow-overlay">
       <span className="flex h-5 items-center">{icons[outcome.kind]}</span>
-      <div className="min-w-0">
-        <p className="font-medium break-words">
+      <div className="flex min-w-0 flex-wrap gap-x-2">
+        <p className="min-w-0 font-medium break-words">
           {formatOperationTitle(t, notice.operation)}{' '}
           <span className="font-normal text-ink-3">{t(outcomeLabels[outcome.kind])}</span>
         </p>
-        {outcome.kind === 'failed' && (
-          <div className="mt-0.5 text-ink-2">
-            <FailureText failure={outcome.failure} />
-          </div>
-        )}
+        {outcome.kind === 'failed' && <FailureDetails failure={outcome.failure} />}
         {outcome.kind === 'warned' && (
-          <div className="max-h-60 overflow-y-auto">
+          <div className="max-h-60 basis-full overflow-y-auto">
             <TreeWarnings warnings={outcome.warnings} />
           </div>
         )}
@@ -72,6 +71,29 @@ function NoticeCard({ notice }: { readonly notice: Notice }) {
           <X size="0.875rem" aria-hidden />
         </button>
       )}
+    </div>
+  );
+}
+
+/** A notice that nobody dismisses must not cover the screen below it. */
+function FailureDetails({ failure }: { readonly failure: Failure }) {
+  const t = useTranslate();
+  const [display, setDisplay] = useState<'new' | 'folded' | 'reopened'>('new');
+  useEffect(() => {
+    const timer = setTimeout(() => setDisplay('folded'), unfoldedMs);
+    return () => clearTimeout(timer);
+  }, []);
+  return display === 'folded' ? (
+    <button
+      type="button"
+      className="shrink-0 text-accent hover:underline"
+      onClick={() => setDisplay('reopened')}
+    >
+      {t('notice.showReason')}
+    </button>
+  ) : (
+    <div className="mt-0.5 basis-full text-ink-2">
+      <FailureText failure={failure} />
     </div>
   );
 }

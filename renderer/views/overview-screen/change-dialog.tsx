@@ -47,7 +47,9 @@ export function ChangeDialog(props: {
   const title = change.kind === 'add' ? t('change.addTitle') : t(changeTitles[change.kind], { member });
   return (
     <Dialog title={title} closeLabel={t('common.close')} open returnTo={props.returnTo} onClose={onClose}>
-      <p className="text-ink-2">{t(effects[change.kind], { member })}</p>
+      <p className="text-ink-2">
+        {member === 0 ? t('change.planning') : t(effects[change.kind], { member })}
+      </p>
       {change.kind === 'add' && (
         <div className="mt-3">
           <Checkbox label={t('change.asVoter')} checked={promote} onChange={setPromote} />

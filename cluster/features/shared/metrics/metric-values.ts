@@ -37,6 +37,8 @@ export function memberMetricValues(
 ): readonly MetricValue[] {
   const { engine, now, lag, loopLagMs } = sample;
   const value = <Field extends keyof MemberReport>(field: Field) => reportedValue(engine, now.report, field);
+  // A restarted member has only the state of its snapshot until it serves again.
+  const stored = (field: 'sessions' | 'znodes') => (now.report.serving ? value(field) : null);
   const values: Readonly<Record<MemberMetric, number | null>> = {
     requests: value('requestsPerSecond'),
     packets: null,
@@ -54,9 +56,9 @@ export function memberMetricValues(
     term: value('term'),
     lag: lag?.count ?? null,
     connections: value('connections'),
-    sessions: value('sessions'),
+    sessions: stored('sessions'),
     watches: value('watches'),
-    znodes: value('znodes'),
+    znodes: stored('znodes'),
     bytesIn: rate('receivedBytes', sample),
     bytesOut: rate('sentBytes', sample),
     logBytes: value('logBytes'),

@@ -40,7 +40,7 @@ export function UndismissedLosses({ failures, onShow }: Props) {
             className="line-clamp-1 min-h-6 text-left hover:underline"
             onClick={() => onShow(failure.id)}
           >
-            {clockTime(failure.atMs)} {localize(firstLoss(failure))}
+            {clockTime(failure.atMs)} · {localize(firstLoss(failure))}
           </button>
           <DismissButton failure={failure} />
         </li>

@@ -1,6 +1,6 @@
 /** The panel of an account: its headline, a body that scrolls, and the actions that stay in view. */
 import { ChevronsDown } from 'lucide-react';
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, type RefObject, useEffect, useRef, useState } from 'react';
 import type { AccountOpening } from '#api/history/timeline.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
@@ -16,6 +16,7 @@ export function AccountFrame(props: {
   readonly children: ReactNode;
 }) {
   const t = useTranslate();
+  const end = useRef<HTMLDivElement>(null);
   const isLoss = props.severity === 'data' || props.severity === 'session';
   return (
     <section
@@ -42,18 +43,18 @@ export function AccountFrame(props: {
           className="flex min-h-0 grow flex-col gap-1 overflow-y-auto px-3 pb-0.5 -outline-offset-2 wrap-anywhere *:shrink-0"
         >
           {props.children}
-          <OverflowCue />
+          <div ref={end} className="-mt-1" />
         </div>
+        <OverflowCue end={end} />
         {props.footer}
       </ErrorBoundary>
     </section>
   );
 }
 
-/** The last child of the body. It stays at the lower edge while the end of the body is out of view. */
-function OverflowCue() {
+/** Takes a line of its own below the body, while the `end` of the body is out of view. */
+function OverflowCue({ end }: { readonly end: RefObject<HTMLDivElement | null> }) {
   const t = useTranslate();
-  const end = useRef<HTMLDivElement>(null);
   const [isHidden, setHidden] = useState(false);
   useEffect(() => {
     if (end.current === null) return;
@@ -66,19 +67,16 @@ function OverflowCue() {
     );
     observer.observe(end.current);
     return () => observer.disconnect();
-  }, []);
+  }, [end]);
+  if (!isHidden) return null;
   return (
-    <>
-      <div ref={end} className="-mt-1" />
-      <div aria-hidden className="pointer-events-none sticky bottom-0 -mt-1 h-0">
-        {isHidden && (
-          <span className="absolute right-0 bottom-0 flex items-center rounded-full border border-line-strong bg-surface px-1.5 text-2xs text-ink-2">
-            <ChevronsDown size="0.75rem" />
-            {t('account.moreBelow')}
-          </span>
-        )}
-      </div>
-    </>
+    <div
+      aria-hidden
+      className="flex h-3.5 shrink-0 items-center justify-end border-t border-line px-3 text-2xs text-ink-2"
+    >
+      <ChevronsDown size="0.75rem" />
+      {t('account.moreBelow')}
+    </div>
   );
 }
 
