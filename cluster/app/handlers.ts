@@ -100,7 +100,7 @@ export function ensembleHandlers(supervisor: ConsoleSupervisor) {
       supervisor.operate(member, operation);
   return {
     'ensemble.read': async () => ok(supervisor.view()),
-    'timeline.read': async ({ after }) => ok(recentEvents(supervisor, after)),
+    'timeline.read': async ({ after, isPaged }) => ok(recentEvents(supervisor, after, isPaged)),
     'member.start': memberHandler('start'),
     'member.stop': memberHandler('stop'),
     'member.kill': memberHandler('kill'),

@@ -29,7 +29,13 @@ export const ensembleCommands = {
     access: 'read',
     /** Events after this sequence number, at most `eventsPerResponseMax`. */
     drill: { isScriptable: true },
-    input: z.object({ after: z.number().int().nonnegative() }),
+    input: z.object({
+      after: z.number().int().nonnegative(),
+      isPaged: z
+        .boolean()
+        .optional()
+        .describe('Of too many events, returns the oldest instead of the newest.'),
+    }),
     output: z.array(ensembleEvent),
   },
   'member.start': {

@@ -46,6 +46,8 @@ export const en = {
   'outcome.noSteps': 'No recorded events are available for this failure',
   'outcome.unseen': 'Muster did not see how this problem began.',
   'account.losses': 'Lost or deleted data',
+  'account.export': 'Export the run',
+  'account.exportHelp': 'Save the faults, accounts, timelines, events and process logs as one JSON file',
   'account.outstanding': 'Not recovered',
   'account.discarded': 'Discarded entries',
   'account.compareLogs': "Compare the members' logs",

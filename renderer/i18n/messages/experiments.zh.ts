@@ -41,6 +41,8 @@ export const zh = {
   'outcome.noSteps': '此故障没有可用的事件记录',
   'outcome.unseen': 'Muster 未观测到该问题的起因',
   'account.losses': '丢失或被删除的数据',
+  'account.export': '导出本次运行',
+  'account.exportHelp': '将故障、经过说明、时间线、事件和进程日志保存为一个 JSON 文件',
   'account.outstanding': '尚未恢复',
   'account.discarded': '被丢弃的条目',
   'account.compareLogs': '比较各成员的日志',

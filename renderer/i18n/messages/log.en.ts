@@ -119,6 +119,8 @@ export const en = {
   'log.searchStop': 'Stop',
   'log.searchContinue': 'Continue search',
   'log.export': 'Export',
+  'log.exportAllHelp':
+    'Export the newest {count} matching entries as JSON Lines, including those that are not loaded',
   'log.exportHelp': 'Export the displayed entries as JSON Lines',
   'log.help': 'How to read this',
   'log.helpTitle': 'How log replication works',

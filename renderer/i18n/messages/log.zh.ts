@@ -120,6 +120,7 @@ export const zh = {
   'log.searchStop': '停止',
   'log.searchContinue': '继续搜索',
   'log.export': '导出',
+  'log.exportAllHelp': '将最新的 {count} 条匹配条目导出为 JSON Lines，包括尚未加载的条目',
   'log.exportHelp': '将显示的条目导出为 JSON Lines',
   'log.help': '如何阅读',
   'log.helpTitle': '日志复制的原理',

@@ -9,6 +9,7 @@ import { Message } from '#renderer/ui/message.tsx';
 import { Tabs } from '#renderer/ui/tabs.tsx';
 import { useActiveFaults } from '../frame/use-active-faults.ts';
 import { WithEffect } from '../overview-screen/with-effect.tsx';
+import { RunExportButton } from '../shared/account/run-export-button.tsx';
 import { useQuery } from '../shared/commands/use-query.ts';
 import { useOperations } from '../shared/context/operations-context.tsx';
 import { useKeptState } from '../shared/context/use-kept-state.ts';
@@ -70,6 +71,7 @@ function FaultTabs({ all }: { readonly all: Parameters<typeof FaultHistory>[0]['
           label={t('faults.title')}
           value={part}
           onChoose={show}
+          aside={part === 'history' && <RunExportButton />}
           tabs={[
             {
               value: 'inject',

@@ -8,6 +8,8 @@ import { useSelect, useStore } from '#renderer/store/store-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { type Tab, Tabs } from '#renderer/ui/tabs.tsx';
 import { EventsTab } from '../frame/events/events-drawer.tsx';
+import { RunExportButton } from '../shared/account/run-export-button.tsx';
+import { selectFailures } from '../shared/commands/use-failures.ts';
 import { PlaybackControls } from '../shared/replay/playback-controls.tsx';
 import type { Replay } from '../shared/replay/use-replay.ts';
 import { useMeanings } from '../shared/text/term.tsx';
@@ -46,6 +48,7 @@ export function OverviewTabs(props: {
   const { clock } = useFormats();
   const { fitted, replay, tables, recorded, isFilling = false } = props;
   const cursorMs = replay?.shownAtMs ?? replay?.atMs ?? null;
+  const hasFailures = useSelect((state) => selectFailures(state).length > 0);
   const [tab, setTab] = useState('timeline');
   const handle = useZoom(fitted, cursorMs);
   const cursor = replay && {
@@ -75,6 +78,8 @@ export function OverviewTabs(props: {
     { value: 'events', label: t('timeline.title'), content: recorded?.events ?? <EventsTab /> },
   ];
   const shown = tabs.find(({ value }) => value === tab) ?? { value: 'timeline', tools: tabs[0]?.tools };
+  const isExportable =
+    replay !== undefined && recorded === undefined && (hasFailures || shown.value === 'events');
   const lanes = 1 + (handle.lanes?.members.length ?? 0) + (handle.lanes?.clients.length ?? 0);
   return (
     <section
@@ -99,6 +104,7 @@ export function OverviewTabs(props: {
             {replay && <Playback replay={replay} />}
             {shown.tools}
             {props.tools}
+            {isExportable && <RunExportButton />}
           </div>
         }
       />

@@ -57,7 +57,7 @@ function remoteHandlers(services: RemoteServices): Handlers {
     ...ensemble.sessions.handlers(ensemble.znodes),
     'remote.dismissLoss': async () => ensemble.acceptLoss(),
     'remote.read': async () => ok(await ensemble.test()),
-    'timeline.read': async ({ after }) => ok(recentEvents(ensemble, after)),
+    'timeline.read': async ({ after, isPaged }) => ok(recentEvents(ensemble, after, isPaged)),
     'lanes.read': async (input) => ok(ensemble.monitor.lanes.read(input, ensemble.events(0), Date.now())),
     'words.read': async ({ member, word }) => {
       const response = await ensemble.servers.sendWord(member, word);

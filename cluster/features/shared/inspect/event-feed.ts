@@ -7,8 +7,9 @@ import { createThrottle } from '#control/console-server/throttle.ts';
 
 type EventSource = Pick<ConsoleSupervisor, 'events' | 'onEvent'>;
 
-export function recentEvents(supervisor: EventSource, after: number): EnsembleEvent[] {
-  return supervisor.events(after).slice(-eventsPerResponseMax);
+export function recentEvents(supervisor: EventSource, after: number, isPaged = false): EnsembleEvent[] {
+  const events = supervisor.events(after);
+  return isPaged ? events.slice(0, eventsPerResponseMax) : events.slice(-eventsPerResponseMax);
 }
 
 export function openEventFeed(

@@ -2,16 +2,20 @@
 
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import type { ProcessLogQuery } from '#api/history/process-logs.ts';
+import { ok } from '#base/result.ts';
+import { exportedLogEntriesMax, readProcessLogs } from '#renderer/bridge/run-export.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Banner } from '#renderer/ui/banner.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Message } from '#renderer/ui/message.tsx';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
-import { ExportButton } from '../../shared/text/export-button.tsx';
+import { DownloadButton } from '../../shared/commands/download-button.tsx';
+import { useOperations } from '../../shared/context/operations-context.tsx';
 import { FailureText } from '../../shared/text/failure-text.tsx';
 import { useFormats } from '../../shared/text/use-formats.ts';
 import { EntryTable } from './entry-table.tsx';
 import { foldRepeats } from './fold-entries.ts';
+import { withoutProbes } from './probe-entries.ts';
 import { useProcessLog } from './use-process-log.ts';
 
 /** Scrolling up by more than this stops following. */
@@ -80,12 +84,37 @@ export function LogPane(props: {
             {t('log.toNewest')}
           </Button>
         )}
-        <span className="ml-auto">
-          <ExportButton name="process-logs" lines={() => entries} disabled={entries.length === 0} />
-        </span>
+        <div className="ml-auto min-w-0">
+          <LogExportButton
+            filter={props.filter}
+            hidesProbes={props.hidesProbes}
+            disabled={entries.length === 0}
+          />
+        </div>
       </footer>
     </>
   );
+}
+
+function LogExportButton(props: {
+  readonly filter: ProcessLogQuery;
+  readonly hidesProbes: boolean;
+  readonly disabled: boolean;
+}) {
+  const t = useTranslate();
+  const { sendCommand } = useOperations();
+  async function read() {
+    const logs = await readProcessLogs(sendCommand, props.filter);
+    if (!logs.ok) return logs;
+    const { entries, isComplete } = logs.value;
+    const lines = [...(props.hidesProbes ? withoutProbes([...entries]) : entries)].map(
+      (entry) => `${JSON.stringify(entry)}\n`,
+    );
+    const name = isComplete ? 'process-logs' : `process-logs-newest-${exportedLogEntriesMax}`;
+    return ok(new File(lines, `${name}.jsonl`, { type: 'application/jsonl' }));
+  }
+  const help = t('log.exportAllHelp', { count: exportedLogEntriesMax });
+  return <DownloadButton label={t('log.export')} help={help} read={read} disabled={props.disabled} />;
 }
 
 function useFollowScroll(newest: string | undefined, following: boolean, onFollow: (on: boolean) => void) {
