@@ -87,3 +87,8 @@ export function absolutePath(path: string, root: string): string {
   if (path === rootPath) return root;
   return root === rootPath ? path : root + path;
 }
+
+/** Removes the number that a server has appended to a name that ends in a hyphen. */
+export function stripSequenceNumber(path: string): string {
+  return path.replace(/(?<=-)\d{10}$/, '');
+}

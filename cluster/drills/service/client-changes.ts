@@ -1,9 +1,9 @@
 /** Finds in the ensemble's log the command with which a client removed or overwrote a znode. */
+
 import type { LogEntryView, LogFilter } from '#api/history/log.ts';
 import type { InvokeCommand } from '#app/execute.ts';
-import { isWithin, parentPath, rootPath } from '#base/path.ts';
+import { isWithin, parentPath, rootPath, stripSequenceNumber } from '#base/path.ts';
 import type { ClientChange } from '#drills/scoring/run-record.ts';
-import { stripSequenceNumber } from '#features/shared/checkers/workload/durability.ts';
 
 const pagesMax = 50;
 const entriesPerPage = 500;

@@ -3,6 +3,7 @@
  * state identifies a znode's current write: earlier ones were overwritten, and later ones were lost. A write
  * without a response may be applied at most once, and then counts as `resurrected`.
  */
+import { stripSequenceNumber } from '#base/path.ts';
 import { readSerial } from './values.ts';
 import { groupBy, isAfter, type Write } from './writes.ts';
 
@@ -58,10 +59,6 @@ export function checkDurability(
   }
   result.lost.sort((a, b) => a.zxid - b.zxid);
   return result;
-}
-
-export function stripSequenceNumber(path: string): string {
-  return path.replace(/(?<=-)\d{10}$/, '');
 }
 
 /** Excludes writes that had no net effect or that survived the rollback. */

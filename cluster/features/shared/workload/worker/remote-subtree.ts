@@ -5,12 +5,11 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { LeftoverReason } from '#api/remote/game-day.ts';
-import { parentPath, rootPath } from '#base/path.ts';
+import { parentPath, rootPath, stripSequenceNumber } from '#base/path.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { ClientResult, ZkClient } from '#client/client.ts';
 import type { ZkFailure } from '#client/failure.ts';
 import type { Acl } from '#engine/store/records.ts';
-import { stripSequenceNumber } from '#features/shared/checkers/workload/durability.ts';
 import type { RemoteAccess } from '#features/shared/workload/messages.ts';
 import { LocalizedError } from '#i18n/error.ts';
 import type { DisplayText } from '#i18n/message.ts';
