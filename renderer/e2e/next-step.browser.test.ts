@@ -1,10 +1,12 @@
 // Repairs generated failures by pressing only the button that the Overview offers.
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { buildFolder, hasChromium, launchChromium } from '#renderer/testing/chromium.ts';
+import { decide } from '#renderer/testing/decide.ts';
 import { runRepair } from '#verify/repair-runs/run.ts';
 import { generateScenario } from '#verify/repair-runs/scenario.ts';
 
@@ -12,8 +14,10 @@ async function pressNextStep(page: Page): Promise<void> {
   const step = page.getByRole('main').getByRole('region', { name: 'Next step' });
   const button = step.getByRole('button');
   const hasPreview = (await button.innerText()).endsWith('…');
+  const isDecision = (await button.innerText()).startsWith('Decide');
   await button.click();
-  if (hasPreview)
+  if (isDecision) await decide(page, 0);
+  else if (hasPreview)
     await page
       .getByRole('dialog')
       .getByRole('button', { name: /^(?!Cancel|Close)/ })

@@ -9,7 +9,7 @@ import { Command, Option } from 'commander';
 import { type EngineName, engineNames } from '#api/engine/engines.ts';
 import { integerParser } from '#cli/shared/option-values.ts';
 import { runRepair } from '../repair-runs/run.ts';
-import { generateScenario } from '../repair-runs/scenario.ts';
+import { generateScenario, withDisasters } from '../repair-runs/scenario.ts';
 
 const options = new Command('repairs')
   .description(
@@ -18,15 +18,22 @@ const options = new Command('repairs')
   .option('--from <seed>', 'the first seed (default: random)', integerParser({ min: 0 }), randomInt(2 ** 30))
   .option('--seeds <count>', 'the number of consecutive seeds', integerParser({ min: 1 }), 10)
   .addOption(new Option('--engine <name>', 'use this engine, whatever the seed selects').choices(engineNames))
+  .option('--disasters', 'lose disks, restore, change the membership or fill the disk in every seed')
   .addHelpText(
     'after',
-    '\nEvery third seed has the autopilot. A seed reproduces the failures, but not their timing. The files of a failed run are kept.',
+    '\nEvery second seed has such disasters, and every third has the autopilot. A seed reproduces the failures, but not their timing. The files of a failed run are kept.',
   )
   .parse()
-  .opts<{ readonly from: number; readonly seeds: number; readonly engine?: EngineName }>();
+  .opts<{
+    readonly from: number;
+    readonly seeds: number;
+    readonly engine?: EngineName;
+    readonly disasters?: true;
+  }>();
 
 for (let seed = options.from; seed < options.from + options.seeds; seed += 1) {
-  const scenario = generateScenario(String(seed), options.engine);
+  const generated = generateScenario(String(seed), options.engine);
+  const scenario = options.disasters || seed % 2 === 1 ? withDisasters(generated) : generated;
   const folder = mkdtempSync(join(tmpdir(), 'muster-repair-'));
   const startedMs = performance.now();
   const log = (line: string) =>

@@ -16,6 +16,8 @@ export function compareLosses(evidence: {
   readonly record: readonly WitnessEvent[];
   /** The znodes of the ledger that exist at the end. */
   readonly kept: ReadonlySet<string>;
+  /** The opening of an account counts hundreds of sessions instead of naming them. */
+  readonly hasCrowd: boolean;
 }): { readonly count: number; readonly problems: readonly string[] } {
   const { failures, record, kept } = evidence;
   const expiries = record.flatMap(({ kind, session, name }) => {
@@ -27,7 +29,10 @@ export function compareLosses(evidence: {
     const row = failure?.account.clients.find((it) => it.session === session);
     const heldLock = record.some((event) => event.session === session && event.kind === 'locked');
     return [
-      { what: `the session of ${name}`, isNamed: row !== undefined && text.includes(String(row.name)) },
+      {
+        what: `the session of ${name}`,
+        isNamed: row !== undefined && (evidence.hasCrowd || text.includes(String(row.name))),
+      },
       ...(heldLock
         ? [
             {

@@ -15,6 +15,8 @@ interface Evidence {
   readonly freezes: readonly TimeRange[];
   /** Clients other than the witnesses have written. */
   readonly hasOtherWriters: boolean;
+  /** There are more clients than lanes, so a witness may share its lane. */
+  readonly hasCrowd: boolean;
   /** A fault has changed a clock, so the times in the files prove nothing. */
   readonly hasWrongClock: boolean;
 }
@@ -43,13 +45,16 @@ export async function compareLanes(send: Send, evidence: Evidence) {
   // A lane may show the last event of the record a moment later.
   const range = { fromMs: record[0]?.atMs ?? 0, toMs: (record.at(-1)?.atMs ?? 0) + toleranceMs };
   const parts = await readExactly(send, range);
-  const { members } = await send('ensemble.read', {});
+  const { members, engine } = await send('ensemble.read', {});
   const spansOf = (id: number) =>
     parts.flatMap((part) => part.members.find(({ member }) => member === id)?.spans ?? []);
   const checks = [...checkWrites(parts, evidence)];
   for (const session of new Set(record.map((event) => event.session))) {
     const spans = parts.flatMap(({ clients }) => clients.flatMap((lane) => spansOfSession(lane, session)));
     const events = record.filter((event) => event.session === session);
+    const hasOwnLane = ({ clients }: Lanes) =>
+      clients.some((lane) => spansOfSession(lane, session).length > 0);
+    if (evidence.hasCrowd && !parts.every(hasOwnLane)) continue;
     for (const [statement, agrees] of checkClient(spans, events, evidence))
       checks.push([`${events[0]?.name} (${session}) ${statement}`, agrees]);
   }
@@ -57,9 +62,15 @@ export async function compareLanes(send: Send, evidence: Evidence) {
   const leaderships = [...ids].flatMap((id) =>
     spansOf(id).flatMap((span) => (span.state === 'leader' ? { id, ...span } : [])),
   );
+  // A rebuild writes the first entries of its logs itself, in a term that has no leader.
+  const rebuiltTerms = (await send('timeline.read', { after: 0 })).flatMap(({ kind, facts }) =>
+    kind === 'rebuildFinished' && engine !== 'zookeeper' ? Number(facts['term']) : [],
+  );
   for (const member of members) {
     const { entries } = await send('log.read', { member: member.id, from: null, count: entriesReadMax });
-    const logged = entries.filter(({ timeMs }) => timeMs !== null && within(range, instant(timeMs)));
+    const logged = entries.filter(
+      ({ timeMs, term }) => timeMs !== null && !rebuiltTerms.includes(term) && within(range, instant(timeMs)),
+    );
     const own = [
       ...checkTerms(member, entries, spansOf(member.id)),
       ...(evidence.hasWrongClock ? [] : checkLeaders(logged, leaderships)),
@@ -222,7 +233,10 @@ function checkTerms(
     runs.some((run) => run.term === term && run.from <= index && index <= run.to);
   const last = entries.at(-1);
   return [
-    [`has the terms ${JSON.stringify(runs)} in its log`, entries.every(isInRun)],
+    [
+      `has the terms ${JSON.stringify(runs)} in its log (${entries.find((it) => !isInRun(it))?.index})`,
+      entries.every(isInRun),
+    ],
     [
       `ends in the term of its last entry, ${last?.term}`,
       last === undefined || spans.findLast(({ term }) => term !== null)?.term === last.term,

@@ -5,6 +5,7 @@ import { faultCatalogue } from '#api/faults/catalogue.ts';
 import { availableFields, faultRefusal, kindUnavailableReason } from '#api/faults/fault-support.ts';
 import { type Fault, type FaultKind, fault } from '#api/faults/faults.ts';
 import { createSeededRandom, type SeededRandom } from '#base/seeded-random.ts';
+import { type Disaster, drawDisasters } from './disasters.ts';
 
 /** What a user can do from a shell. The files are changed while the member runs, or after it was killed. */
 const signals = ['SIGKILL', 'SIGSTOP', 'SIGTERM'] as const;
@@ -41,6 +42,10 @@ export interface Scenario {
   readonly duringRepair: Breakage | null;
   /** How long the operator waits before the repair. The longer time lets sessions expire. */
   readonly delayMs: number;
+  /** These follow the repair of the `breakages`, and each is repaired in turn. */
+  readonly disasters: readonly Disaster[];
+  /** The number of further clients, which only keep a session. */
+  readonly crowd: number;
 }
 
 const targets = ['leader', 'leader', 'follower', 'follower', 'minority', 'majority', 'majority', 'all'];
@@ -74,9 +79,32 @@ export function generateScenario(seed: string, only?: EngineName): Scenario {
     hasWorkload: random.chance(0.5),
     duringRepair: random.chance(0.4) ? drawBreakage(random, engine) : null,
     delayMs: random.pick([0, 7_000]),
+    disasters: [],
+    crowd: 0,
   };
   return { ...scenario, breakages: [...scenario.breakages, ...drawOverlapping(random.fork('overlapping'))] };
 }
+
+/** Replaces the failures with disasters. A third of the scenarios keep one that damages no data. */
+export function withDisasters(scenario: Scenario): Scenario {
+  const random = createSeededRandom(scenario.seed).fork('disasters');
+  const disasters = drawDisasters(random, scenario.engine);
+  const signal = { kind: 'signal', target: random.pick(['leader', 'majority']), signal: 'SIGKILL' } as const;
+  return {
+    ...scenario,
+    disasters,
+    breakages: random.chance(0.33) ? [signal] : [],
+    duringRepair: null,
+    // The shell is outside the mount namespace of the small volume.
+    usesShell: scenario.usesShell && !needsSmallVolume({ disasters }),
+    // The workload stores its history on that volume, and ends when it cannot.
+    hasWorkload: scenario.hasWorkload && !needsSmallVolume({ disasters }),
+    crowd: random.chance(0.25) ? 300 : 0,
+  };
+}
+
+export const needsSmallVolume = ({ disasters }: Pick<Scenario, 'disasters'>): boolean =>
+  disasters.some(({ kind }) => kind === 'fullDisk');
 
 /** A failure of the clients or of single links, while the earlier ones last. */
 function drawOverlapping(random: SeededRandom): readonly Breakage[] {

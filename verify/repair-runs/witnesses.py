@@ -1,4 +1,7 @@
-"""Kazoo clients that hold a lock and watches, write, and print their own record as JSON lines until stdin closes."""
+"""Kazoo clients that hold a lock and watches, write, and print their own record as JSON lines until stdin closes.
+
+If the second argument is not 0, that many clients only keep a session.
+"""
 
 import json
 import logging
@@ -13,6 +16,7 @@ from kazoo.exceptions import KazooException
 logging.disable(logging.CRITICAL)
 output = threading.Lock()
 stopping = threading.Event()
+is_booking = True
 
 
 def now():
@@ -20,10 +24,10 @@ def now():
 
 
 class Witness(KazooClient):
-    def __init__(self, name, timeout, locks=False, writes=False):
+    def __init__(self, name, timeout, locks=False, writes=False, keeps_books=False, works=True):
         retry = {"max_tries": -1, "delay": 0.1, "max_delay": 0.5}
         super().__init__(sys.argv[1], timeout=timeout, connection_retry=retry)
-        self.name, self.writes = name, writes
+        self.name, self.writes, self.keeps_books, self.works = name, writes, keeps_books, works
         self.session = self.registered = None
         self.is_watching = False
         self.add_listener(self.state_changed)
@@ -80,7 +84,7 @@ class Witness(KazooClient):
 
     def work(self):
         serial = 0
-        while not stopping.wait(0.2):
+        while self.works and not stopping.wait(0.2):
             try:
                 if not self.connected:
                     continue
@@ -93,17 +97,47 @@ class Witness(KazooClient):
                 if self.writes:
                     serial += 1
                     self.create(f"/ledger/{self.name}-{serial}")
+                if self.keeps_books and is_booking:
+                    self.write_book(serial)
             except KazooException as error:
                 self.record("error", path=repr(error))
 
+    def write_book(self, serial):
+        """Each znode is written once, so the tree shows which writes it lacks."""
+        page, kind = divmod(serial, 4)
+        value = f"订单 {serial} " + "x" * (serial * 37 % 400)
+        operations = [
+            [("create", f"/books/new/{page}")],
+            [("setData", f"/books/keys/{page}")],
+            [("delete", f"/books/old/{page}")],
+            [("create", f"/books/new/{page}-a"), ("create", f"/books/new/{page}-b")],
+        ][kind]
+        target = self.transaction() if len(operations) > 1 else self
+        outcome = "unanswered"
+        try:
+            for operation, path in operations:
+                if operation == "delete":
+                    target.delete(path)
+                else:
+                    (target.set if operation == "setData" else target.create)(path, value.encode())
+            if target is self or not any(isinstance(result, Exception) for result in target.commit()):
+                outcome = "booked"
+        finally:
+            for operation, path in operations:
+                self.record(outcome, operation=operation, path=path, value=None if operation == "delete" else value)
 
-witnesses = [
+
+crowd = [Witness(f"crowd-{number}", 20, works=False) for number in range(int(sys.argv[2]))]
+if crowd:
+    crowd[0].record("ready")
+witnesses = crowd or [
     Witness("worker-a", 4, locks=True, writes=True),
     Witness("worker-b", 6, locks=True),
-    Witness("writer", 15, writes=True),
+    Witness("writer", 15, writes=True, keeps_books=True),
     Witness("idle", 4),
 ]
-sys.stdin.read()
+for line in sys.stdin:
+    is_booking = line != "pause\n"
 stopping.set()
 deadline = time.time() + 30
 while time.time() < deadline and not all(it.connected and not it.thread.is_alive() for it in witnesses):
