@@ -38,6 +38,7 @@ import { DiskExperiment } from '#features/practice/experiments/disk-experiment.t
 import { LockExperiment } from '#features/practice/experiments/lock-experiment.ts';
 import { FaultService } from '#features/practice/faults/fault-service.ts';
 import { CheckScheduler } from '#features/practice/health/check-scheduler.ts';
+import { isVolumeFull } from '#features/practice/health/free-space.ts';
 import { StateCollector } from '#features/practice/health/state-collector.ts';
 import { InspectionService } from '#features/practice/inspect/inspection-service.ts';
 import { ServerLogTerms } from '#features/practice/inspect/server-log-terms.ts';
@@ -256,6 +257,7 @@ export class Supervisor {
       isSuspended: (pid) => isStoppedBySignal(pid) === true,
       injecting: () => this.faults.injecting,
       isTimingOut: (member) => this.faults.isTimingOut(member),
+      isVolumeFull: () => isVolumeFull(this.dataFolder),
       workload: () => this.workload.view(),
       activeFaults: () => this.faults.open.map(({ record }) => record),
       isDrill: this.drill !== null,

@@ -39,6 +39,7 @@ import {
   directoryCause,
   faultCause,
   findingCause,
+  onFullVolume,
   operationCause,
   pauseCause,
   processCause,
@@ -345,7 +346,8 @@ export class AccountService {
     const injection = this.#source
       .injecting()
       .find(({ members }) => member !== null && members.includes(member));
-    if (cause !== null) this.#addExit(cause, { event, injection });
+    if (cause !== null)
+      this.#addExit(this.#source.isVolumeFull() ? onFullVolume(cause) : cause, { event, injection });
     else if (kind === 'memberStarted' && member !== null) {
       if (injection === undefined) this.#addRepair(event, 'start');
       else this.open?.marks.add({ kind: 'start', atMs, member, sentence: messages.started({ member }) });

@@ -14,6 +14,7 @@ export interface AccountSource extends ClientSource {
   injecting(): readonly FaultRecord[];
   /** A fault of the member is ending because its duration has passed. */
   isTimingOut(member: number): boolean;
+  isVolumeFull(): boolean;
   workload(): WorkloadView;
   readonly readLogs: ReadLogs;
   /** The ensemble was reopened, so it has writes that this process has not observed. */

@@ -88,6 +88,11 @@ export function processCause({ kind, member, atMs, facts }: EnsembleEvent): Caus
   };
 }
 
+/** A ZooKeeper server exits when it cannot write, and has no space to log the reason. */
+export function onFullVolume(exit: Cause): Cause {
+  return exit.text === messages.wentDown ? { ...exit, topic: 'diskFull', text: messages.diskFull } : exit;
+}
+
 function crashText(who: { readonly who: DisplayText }, { reason, signal, exitCode }: EnsembleEvent['facts']) {
   if (isDisplayText(reason)) return messages.failed({ ...who, reason });
   if (typeof signal === 'string') return messages.signalled({ ...who, signal });

@@ -305,6 +305,7 @@ export class Failure {
       ],
       remaining: [...this.#remainingWork(now), ...missing],
       described: this.#disks.described,
+      explainsExits: this.#causes.some(({ kind, topic }) => kind === 'exit' && topic === 'diskFull'),
     });
   }
 

@@ -107,10 +107,13 @@ export class LossCheck {
   preview(data: DataOutcome | null, kept: KeptState, changed?: ChangedZnodes): LostWrites {
     const gaps = this.histories.gapsAfter(kept, { below: unbounded, toMs: unbounded });
     const found = this.#clients.writes.within([...gaps, ...this.#separate], data?.earlierGaps ?? this.#gaps);
+    // A restore of a subtree needs a new confirmation if a client changes one of its znodes.
+    const mayGrow =
+      isEnsembleServing(this.#source.view()) && (changed === undefined || this.#batching.size > 0);
     const doubt =
       this.#doubtAbout(kept, gaps) ??
       (changed?.isComplete === false ? lostWritesMessages.tooManyZnodes : null) ??
-      (isEnsembleServing(this.#source.view()) ? lostWritesMessages.stillServing : null);
+      (mayGrow ? lostWritesMessages.stillServing : null);
     const listed = changed === undefined ? found : onPaths(found, changed.paths);
     return { ...listWrites(listed, this.#clients.sessions.identify), doubt };
   }

@@ -51,8 +51,9 @@ describe('the list before a decision', () => {
     expect(scene.service.lossRecord.preview({ zxid: zxidOf(1) }, changed)).toMatchObject({
       count: 1,
       operations: [{ path: '/3' }],
-      doubt: { key: 'lostWrites.stillServing' },
+      doubt: null,
     });
+    expect(preview(scene, { zxid: zxidOf(1) })).toBe('at least /2,/3');
   });
 
   it('counts a multi once, and limits the list without displacing an application', () => {

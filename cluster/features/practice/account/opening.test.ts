@@ -86,3 +86,12 @@ it('describes several one-way cuts as the partition that they make', () => {
   }
   expect(causesOf(scene)).toEqual(['The network separated member 3 from members 1 (the leader) and 2.']);
 });
+
+it('names a full volume as the reason why servers have exited', () => {
+  const scene = Object.assign(new Scene('zookeeper'), { isVolumeFull: true });
+  scene.run(1).set([down, down, follows], 'noQuorum');
+  for (const member of [1, 2]) scene.event('memberCrashed', member, { exitCode: 10 });
+  expect(String(scene.run(2).account?.summary.opening.reason)).toMatch(
+    /^The disks of members 1 \(the leader\) and 2 were full\./,
+  );
+});

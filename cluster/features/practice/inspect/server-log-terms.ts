@@ -1,6 +1,6 @@
 /**
  * Adds the epochs of a ZooKeeper server's transaction log to its report. The files are read only when the server's
- * role or process changes. In between, the log grows only in the current epoch, up to the reported zxid.
+ * role or process changes, and at the start of its epoch. In between, the log grows only in the current epoch, up to the reported zxid.
  */
 
 import type { MemberView } from '#api/ensemble/ensemble.ts';
@@ -40,7 +40,9 @@ export class ServerLogTerms {
   }
 
   #storedRanges({ id, process, report }: MemberView): readonly IndexRange[] | null {
-    const state = `${process.kind} ${report?.life} ${report?.term} ${report?.serving}`;
+    // A follower can serve before it has logged what it has missed, but logs that before the epoch's transactions.
+    const hasWritten = Number(report?.zxid) > (report?.term ?? 0) * epochZxids + 1;
+    const state = `${process.kind} ${report?.life} ${report?.term} ${report?.serving} ${hasWritten}`;
     const known = this.#logs.get(id);
     if (known?.state === state) return known.ranges;
     const log = { state, ranges: known?.ranges ?? null };

@@ -1,6 +1,5 @@
 /** Collects the facts about a local ensemble, and answers what the next step of its repair is. */
 
-import { statfsSync } from 'node:fs';
 import type { EnsembleView, MemberView } from '#api/ensemble/ensemble.ts';
 import type { Outcome } from '#api/errors.ts';
 import { isEnsembleServing, membersOf } from '#api/findings/findings.ts';
@@ -9,13 +8,13 @@ import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { Decision, NextStep } from '#api/recovery/next-step.ts';
 import { majorityOf } from '#base/majority.ts';
 import { ok } from '#base/result.ts';
-import { isSystemError } from '#control/jobs/file-errors.ts';
 import type { BackgroundTasks } from '#control/supervisor/background-tasks.ts';
 import type { ChangeEnvironment } from '#control/supervisor/environment.ts';
 import { isInEffect } from '#engine/fault-injection/effective-faults.ts';
 import { activeFaultOf, type FaultEntry, metadataOf } from '../faults/fault-entry.ts';
 import type { FaultService } from '../faults/fault-service.ts';
 import { isMisconfigured } from '../faults/zookeeper/configuration-file.ts';
+import { isVolumeFull } from '../health/free-space.ts';
 import type { MembershipService } from '../membership/membership-service.ts';
 import { memberCorrection, serverCorrection } from './corrections.ts';
 import { filesChangedAtMs, type InspectionSource, readDecision, unresolvedError } from './inspection.ts';
@@ -30,9 +29,6 @@ interface Environment extends ChangeEnvironment, InspectionSource {
   /** A drill and a rehearsal keep their faults from the operator. */
   readonly hidesFaults: boolean;
 }
-
-/** A volume with less space cannot store the largest write on every member. */
-const freeBytesMin = 4 * 1024 * 1024;
 
 /** After each of these events, the members get time to settle. */
 const changeEvents = /^(member(Started|Stopped|Killed|Crashed|Resumed)|fault|change|recovery|rebuild)/;
@@ -214,17 +210,6 @@ export class NextStepService {
       code === 'unsupportedSetting' ||
       findings.some(({ kind }) => configurationFindings.has(kind));
     return serverCorrection(ensembleStore, { id, state, changes, isSuspect });
-  }
-}
-
-function isVolumeFull(folder: string): boolean {
-  try {
-    const { bavail, bsize } = statfsSync(folder);
-    return bavail * bsize < freeBytesMin;
-  } catch (failure) {
-    // The inspection reports a folder that is missing or unreadable.
-    if (isSystemError(failure)) return false;
-    throw failure;
   }
 }
 

@@ -29,6 +29,8 @@ export interface Evidence extends MemberRecord {
   readonly consequences: readonly Consequence[];
   /** The reason if the states of the members give none. */
   readonly cause: DisplayText;
+  /** The states show only that members went down, and the cause says why. */
+  readonly explainsExits?: boolean;
   /** Every member works again, and no fault is active. */
   readonly isOver: boolean;
   /** The remaining work that the states of the members do not show. */
@@ -57,7 +59,7 @@ export function openAccount(evidence: Evidence): AccountOpening {
     .toSorted((a, b) => Number(b.lacksMajority) - Number(a.lacksMajority))
     .filter(({ text }, index, all) => all.findIndex((it) => String(it.text) === String(text)) === index)
     .slice(0, stopReasonsMax)
-    .flatMap(({ text, needsCause }) => (needsCause ? [cause, text] : text));
+    .flatMap(({ text, needsCause }) => (needsCause || evidence.explainsExits ? [cause, text] : text));
   const reasons = [
     ...(worst.reason === undefined ? [] : [worst.reason]),
     ...ofStops,

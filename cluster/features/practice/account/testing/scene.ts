@@ -42,6 +42,7 @@ export class Scene {
   suspendedPid = 0;
   faultId = 'f1';
   isTimingOut = false;
+  isVolumeFull = false;
   injecting: readonly FaultRecord[] = [];
   logLines: readonly (readonly [member: number, text: string])[] = [];
   activeFaults: readonly FaultRecord[] = [];
@@ -59,6 +60,7 @@ export class Scene {
     event: (event) => this.emitted.push(event),
     run: (task) => this.#tasks.push(task()),
     isTimingOut: () => this.isTimingOut,
+    isVolumeFull: () => this.isVolumeFull,
     workload: () => this.workload,
     activeFaults: () => this.activeFaults,
     exist: async (paths) => ok(paths.map((path) => this.znodes.has(path))),
