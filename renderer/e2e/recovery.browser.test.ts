@@ -48,7 +48,7 @@ describe.skipIf(!hasChromium)('forced quorum recovery', () => {
     const directories = [await dataDirectoryOf(2), await dataDirectoryOf(3)];
     for (const directory of directories) rmSync(directory, { recursive: true });
     await page.reload();
-    await nextStep(/^Force a recovery from member 1/).waitFor();
+    await nextStep(/^Decide what to keep/).waitFor();
     for (const member of [2, 3]) await confirmCheckbox(new RegExp(`directory of member ${member} exists`));
     await button('Take a backup now').click();
     await page.getByText(/after the outage started/).waitFor();

@@ -162,7 +162,7 @@ export const en = {
   'recovery.refusal.majorityStarts':
     'Not allowed: quorum can be restored without data loss, and this method could discard committed writes. Bring the members back instead.',
   'recovery.refusal.survivorLeft':
-    'Not allowed: a data directory is still readable and is more recent than any backup. Force quorum recovery instead.',
+    'A data directory is still readable, and may have writes that a backup lacks. The next step compares the two.',
   'recovery.refusal.nothingThere': 'Not allowed: there is no data to recover from.',
   'recovery.refusal.changing': 'A membership change requires a quorum and a committed configuration.',
 } as const;

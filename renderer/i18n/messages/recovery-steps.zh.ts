@@ -144,7 +144,7 @@ export const zh = {
 
   'recovery.refusal.majorityStarts':
     '已拒绝：这里不必丢失任何数据。强制恢复会丢弃只有其他成员确认过的内容。请改为让成员恢复工作。',
-  'recovery.refusal.survivorLeft': '已拒绝：仍有可读的数据目录，且比任何备份都新。请改用强制恢复法定人数。',
+  'recovery.refusal.survivorLeft': '仍有可读的数据目录，其中可能有备份缺少的写入。“下一步”会比较两者。',
   'recovery.refusal.nothingThere': '已拒绝：没有可用于恢复的数据。',
   'recovery.refusal.changing': '只有在多数成员正常、并就成员名单达成一致时，才能变更成员。',
 } as const satisfies Translation<typeof en>;

@@ -97,6 +97,8 @@ export class DiskExperiment {
     const { backups, faults } = this.#source;
     const inject = (fault: object, members: readonly number[]) =>
       faults.inject(faultRequest.parse({ fault, target: members.toSorted().join() }));
+    // A ZooKeeper server keeps its `myid`, because writing that again is no part of the decision.
+    const files = this.#source.view().engine === 'zookeeper' ? 'database' : 'directory';
     const shop = new Shop(client);
     const steps: readonly (() => Outcome<unknown>)[] = [
       () => shop.open(),
@@ -109,7 +111,7 @@ export class DiskExperiment {
       () => sleep(pauseMs).then(() => shop.order('1 chair')),
       () => sleep(pauseMs).then(() => shop.setPrice('12')),
       () => sleep(pauseMs).then(() => shop.order('3 pens')),
-      () => inject({ kind: 'deleteFiles', stateAfter: 'down' }, lost),
+      () => inject({ kind: 'deleteFiles', files, stateAfter: 'down' }, lost),
     ];
     for (const step of steps) {
       const done = this.#isCancelled ? fail(diskExperimentErrors.cancelled()) : await step();
