@@ -14,7 +14,7 @@ public final class ReadOnlyClient {
         ZooKeeper zk = new ZooKeeper(args[0], 40000, event -> STATES.add(event.getState()), true);
         waitForState(KeeperState.SyncConnected);
         long session = zk.getSessionId();
-        zk.create("/read-only-java", "kept".getBytes(), Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        zk.create("/read-only-java", "kept".getBytes(), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         System.out.println("connected");
         waitForState(KeeperState.ConnectedReadOnly);
         System.out.println("reading " + new String(zk.getData("/read-only-java", false, null)));
