@@ -10,7 +10,7 @@ type Glyph = readonly [character: string, meaning: string];
 type Row = readonly [name: string, spans: readonly (TimeRange & { readonly glyph: Glyph })[]];
 
 const columns = 56;
-const nameLengthMax = 20;
+const nameLengthMax = 26;
 
 /** An interval shows the last of these that occurs in it, so that a short stop is not lost. */
 const glyphs = {

@@ -515,6 +515,7 @@ export class AccountService {
       if (process.kind !== 'up' || reportedAtMs === null || !this.#source.isSuspended(process.pid)) continue;
       this.#suspended.set(id, reportedAtMs);
       this.#addCause(pauseCause([id], reportedAtMs, messages.suspended));
+      this.#local.suspended(id, reportedAtMs, this.#source.nowMs());
     }
   }
 

@@ -34,10 +34,10 @@ export function impactText(impact: Impact): DisplayText {
   return joinText(sentences, ' ');
 }
 
-/** Equal for the clients of one line. The members of a session that has ended no longer matter. */
+/** Equal for the clients of one line. The members matter only for a reconnection of a session that lives. */
 function experienceOf(row: Row): string {
   const { session, firstMember, lastMember, reconnections, isWaiting, end } = row;
-  if (end === null) return [isOwn(session), isWaiting, reconnections > 0, firstMember, lastMember].join();
+  if (end === null) return [isOwn(session), isWaiting, reconnections > 0 && [firstMember, lastMember]].join();
   if (isOwn(session)) return end.kind;
   const { ephemerals, watches } = end.loss ?? {};
   return [end.kind, heldLocks(row).length > 0, Boolean(ephemerals?.count), Boolean(watches?.count)].join();

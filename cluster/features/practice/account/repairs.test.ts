@@ -139,6 +139,15 @@ describe('an exit that is seen after the election of a successor', () => {
   });
 });
 
+it('counts a stop for a leader whose suspension is found only after the election', () => {
+  const scene = new Scene().run(1).wait(400);
+  scene.suspendedPid = 7;
+  scene.set([{ ...ledIn(2), process: { kind: 'up', pid: 7 }, ageMs: 400 }, ledIn(3), follows], 'degraded');
+  scene.view = { ...scene.view, leader: 2 };
+  scene.event('leaderElected', 2, { term: 3 }).run(1);
+  expect(scene.account?.summary.writesStopped.durationMs).toBe(400);
+});
+
 describe('a symptom of several members', () => {
   it('names all that have reported it', () => {
     const scene = new Scene().set([ledIn(2), follows, follows], 'degraded');

@@ -129,15 +129,16 @@ export class ClientLanes {
         return { session, laterSessions, spans, harm: harmOf(spans, range) };
       })
       .sort((a, b) => a.harm.reduce((order, value, i) => order || (b.harm[i] ?? 0) - value, 0));
+    const own = all.filter(isOwn);
     const group = (
       kind: 'others' | 'muster',
       clients: readonly Pick<ClientLane, 'spans'>[],
+      count = clients.length,
     ): ClientLane[] => {
       if (clients.length === 0) return [];
       const forgotten = [{ fromMs: range.fromMs, toMs: this.#forgottenUntilMs }];
       const spans = overlay(worstOf(clients.flatMap((it) => it.spans)), forgotten, unknownIfServed);
-      const size = { count: clients.length };
-      return [{ kind, session: null, name: messages[kind](size), ...size, spans: joinEqual(spans) }];
+      return [{ kind, session: null, name: messages[kind]({ count }), count, spans: joinEqual(spans) }];
     };
     return [
       ...ranked.slice(0, count).map(
@@ -151,7 +152,7 @@ export class ClientLanes {
         }),
       ),
       ...group('others', ranked.slice(count)),
-      ...group('muster', all.filter(isOwn)),
+      ...group('muster', own, countClients(own)),
     ];
   }
 }
@@ -159,6 +160,15 @@ export class ClientLanes {
 const endOf = ({ end }: ObservedSession) => end?.atMs ?? Number.POSITIVE_INFINITY;
 
 const isOwn = ({ session: { role } }: ClientRecord) => role === 'workload' || role === 'load';
+
+/** Muster's own clients have no names, but each replaces a lost session with a new one. */
+function countClients(records: readonly ClientRecord[]): number {
+  const lost = records.filter(({ session: { end } }) => end !== null && end.kind !== 'closed');
+  const lostAtMs = Math.min(...lost.map(({ session }) => session.connection.closedAtMs ?? endOf(session)));
+  return (
+    records.length - Math.min(lost.length, records.filter(({ openedAtMs }) => openedAtMs > lostAtMs).length)
+  );
+}
 
 const until = (spans: readonly ClientSpan[], endMs: number) =>
   spans.flatMap((span) => (span.fromMs < endMs ? { ...span, toMs: Math.min(span.toMs, endMs) } : []));

@@ -2,6 +2,7 @@
 
 import type { EnsembleView, MemberView } from '#api/ensemble/ensemble.ts';
 import { findingImpact, isEnsembleServing, membersOf } from '#api/findings/findings.ts';
+import type { TimeRange } from '#api/history/timeline.ts';
 import { majorityOf } from '#base/majority.ts';
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';
 import {
@@ -98,23 +99,41 @@ export class LocalTimeline {
 
   /** The exit of a member is reported after it has happened, and the lanes may already show its effects. */
   exited(member: number, atMs: number, nowMs: number): void {
+    const succession = this.#successionOf(member, { fromMs: atMs, toMs: nowMs });
     const { lanes } = this;
-    const range = { fromMs: atMs - 1, toMs: nowMs + 1 };
-    const terms = lanes
-      .members(range)
+    lanes.correct(member, atMs, { ...unknownMember, state: 'down' });
+    if (succession === null) return;
+    const stop = lanes.writes.stops({ fromMs: atMs, toMs: nowMs + 1 }, nowMs).at(-1);
+    const resumedAtMs =
+      lanes.writes.latest === 'available' ? (stop?.toMs ?? succession.electedAtMs) : undefined;
+    lanes.writes.set(atMs, 'stopped');
+    if (resumedAtMs === undefined) this.#endedTerm = succession.term;
+    else lanes.writes.set(resumedAtMs, 'available');
+  }
+
+  /** A suspension from outside can be found only after a successor leads, so that no stop was observed. */
+  suspended(member: number, atMs: number, nowMs: number): void {
+    const range = { fromMs: atMs, toMs: nowMs };
+    const electedAtMs = this.#successionOf(member, range)?.electedAtMs;
+    const { writes } = this.lanes;
+    if (electedAtMs === undefined || writes.latest !== 'available' || writes.stops(range, nowMs).length > 0)
+      return;
+    writes.set(atMs, 'stopped');
+    writes.set(electedAtMs, 'available');
+  }
+
+  /** The term in which the member led when the range began, and when another took over. Null if it did not lead. */
+  #successionOf(member: number, { fromMs, toMs }: TimeRange) {
+    const terms = this.lanes
+      .members({ fromMs: fromMs - 1, toMs: toMs + 1 })
       .flatMap((lane) => lane.spans.flatMap((span) => (span.state === 'leader' ? { ...lane, ...span } : [])))
       .sort((a, b) => (a.term ?? 0) - (b.term ?? 0));
-    const led = terms.findLast(({ fromMs }) => fromMs < atMs);
-    lanes.correct(member, atMs, { ...unknownMember, state: 'down' });
-    if (led?.member !== member) return;
-    const resumedAtMs =
-      lanes.writes.latest === 'available'
-        ? (lanes.writes.stops(range, nowMs).at(-1)?.toMs ??
-          terms.find((it) => it.member !== member && it.fromMs >= atMs)?.fromMs)
-        : undefined;
-    lanes.writes.set(atMs, 'stopped');
-    if (resumedAtMs === undefined) this.#endedTerm = led.term;
-    else lanes.writes.set(resumedAtMs, 'available');
+    const led = terms.findLast((it) => it.fromMs < fromMs);
+    if (led?.member !== member) return null;
+    return {
+      term: led.term,
+      electedAtMs: terms.find((it) => it.member !== member && it.fromMs >= fromMs)?.fromMs,
+    };
   }
 
   /** Returns the state of the writes. `known` replaces it, if the view withholds the reason for a stop. */
