@@ -212,7 +212,7 @@ export const scenes = {
     hash: '#/overview',
     prepare: async (page, muster) => {
       await muster('fault', 'heal');
-      await page.locator('main section button').nth(1).click();
+      await page.locator('[data-experiment=isolateLeader]').click();
       await page.waitForTimeout(7_000);
       await muster('fault', 'heal');
       await page.waitForTimeout(3_000);
@@ -221,7 +221,7 @@ export const scenes = {
   experiment: {
     hash: '#/overview',
     prepare: async (page) => {
-      await page.locator('main section button').first().click();
+      await page.locator('[data-experiment=killLeader]').click();
       await page.locator('main button:has(.lucide-list-ordered)').waitFor();
       await page.waitForTimeout(3_000);
     },
@@ -230,7 +230,7 @@ export const scenes = {
     hash: '#/overview',
     prepare: async (page, muster) => {
       await muster('fault', 'heal');
-      await page.locator('main section button').nth(4).click();
+      await page.locator('[data-experiment=cutLockHolder]').click();
       // The session of the holder expires after six seconds.
       await page.waitForTimeout(11_000);
     },
@@ -258,6 +258,15 @@ export const scenes = {
         await page.keyboard.press(',');
         await page.waitForTimeout(700);
       }
+    },
+  },
+  decision: {
+    hash: '#/overview',
+    prepare: async (page, muster) => {
+      await muster('fault', 'heal');
+      await page.locator('[data-experiment=loseTwoDisks]').click();
+      await page.locator('main section section button').getByText('…').click();
+      await page.getByRole('dialog').getByRole('table').first().waitFor();
     },
   },
   lostMajority: {

@@ -103,7 +103,12 @@ export function recordedWaits(events: readonly WitnessEvent[], endMs: number) {
       state?.kind === 'connected' && next?.kind !== 'disconnected'
         ? atMs
         : (events.slice(index).find((event) => event.kind === 'connected')?.atMs ?? endMs);
-    return { fromMs, toMs: Math.min(toMs, endMs), isDisconnected: kind === 'disconnected' };
+    // Kazoo can queue a request before the session exists.
+    return {
+      fromMs: Math.max(fromMs, events[0]?.atMs ?? 0),
+      toMs: Math.min(toMs, endMs),
+      isDisconnected: kind === 'disconnected',
+    };
   });
 }
 

@@ -318,6 +318,42 @@ export const bugs = [
     tests: ['cluster/features/practice/recovery/worker/preconditions.test.ts'],
   },
   {
+    name: 'rebuild-discards-survivor',
+    breaks: 'a rebuild discards a survivor only on request',
+    edits: [
+      {
+        file: 'cluster/features/practice/recovery/worker/preconditions.ts',
+        original: 'best === null || discardSurvivor',
+        replacement: 'true',
+      },
+    ],
+    tests: ['cluster/features/practice/recovery/worker/preconditions.test.ts'],
+  },
+  {
+    name: 'rebuild-discards-majority',
+    breaks: 'a rebuild discards no majority of ZooKeeper servers',
+    edits: [
+      {
+        file: 'cluster/features/practice/recovery/worker/preconditions.ts',
+        original: ' && readable.length < majorityOf(servers)',
+        replacement: '',
+      },
+    ],
+    tests: ['cluster/features/practice/recovery/worker/preconditions.test.ts'],
+  },
+  {
+    name: 'rebuild-discards-leader',
+    breaks: 'a rebuild discards no serving tree',
+    edits: [
+      {
+        file: 'cluster/features/practice/recovery/recovery-service.ts',
+        original: 'discardSurvivor && view().leader !== null',
+        replacement: 'false',
+      },
+    ],
+    tests: ['cluster/features/practice/recovery/recovery-service.test.ts'],
+  },
+  {
     name: 'recovery-without-archive',
     breaks: 'a forced recovery archives the directory first',
     edits: [

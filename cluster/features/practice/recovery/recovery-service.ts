@@ -17,6 +17,7 @@ import { fail, ok, type Result } from '#base/result.ts';
 import type { JobInput } from '#control/jobs/jobs.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { backupErrors } from '#i18n/messages/backup.en.ts';
+import { copiesErrors } from '#i18n/messages/copies.en.ts';
 import { supervisorErrors } from '#i18n/messages/supervisor.en.ts';
 import { BackupStore } from '../backups/backup-store.ts';
 import { changeRunning } from '../membership/refusals.ts';
@@ -141,7 +142,9 @@ export class RecoveryService {
   }
 
   #resolveRebuildInput({ backup, epoch, discardSurvivor }: RebuildSource): Result<RebuildInput, ApiError> {
-    const { ensembleStore, drill } = this.#environment;
+    const { ensembleStore, drill, view } = this.#environment;
+    // Running members can serve from memory after their directories are lost.
+    if (discardSurvivor && view().leader !== null) return fail(copiesErrors.stillServing());
     if (epoch === 'kept' && (this.#hasServerFiles || drill?.safeguards.epochBump !== 'off'))
       return fail(epochReuse());
     const file = new BackupStore(ensembleStore.path).find(backup);

@@ -41,7 +41,7 @@ export async function recoverServers(
   const input = { ...request, ...seen, servers: servers.value, dataFolder: ensembleStore.path };
   const run = (plan: string | null) =>
     offline.run(recoveryJobs.recoverServers, { ...input, plan }, { timeoutMs: jobTimeoutMs });
-  if (request.plan !== null && view().leader !== null && (request.backup === null || request.discardSurvivor))
+  if (request.plan !== null && view().leader !== null && request.backup === null)
     return fail(copiesErrors.stillServing());
   const preview = await run(null);
   if (!preview.ok) return preview;

@@ -78,7 +78,12 @@ function useOffers() {
       name,
       title: t(experiments[name].title),
       question: t(experiments[name].question),
-      control: { changes: true, unavailable: obstacle && t(obstacle), onClick: () => void run(name) },
+      control: {
+        'data-experiment': name,
+        changes: true,
+        unavailable: obstacle && t(obstacle),
+        onClick: () => void run(name),
+      },
     };
   });
 }

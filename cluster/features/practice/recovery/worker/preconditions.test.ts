@@ -14,7 +14,7 @@ import { inspectWal } from '#engine/wal/offline/inspect.ts';
 import { writeRepairMark } from '#engine/wal/repair-mark.ts';
 import { batch, entry, TestDirectory } from '#engine/wal/testing/directory.ts';
 import { directoryName, type FolderScan, type ScannedMember } from './folder-scan.ts';
-import { checkRecovery } from './preconditions.ts';
+import { checkRebuild, checkRecovery, serverAgainstRebuild } from './preconditions.ts';
 
 const cluster = clusterId(0xc1);
 const identityOf = (id: number): MemberIdentity => ({ id: memberId(id), incarnation: incarnation(id) });
@@ -118,4 +118,17 @@ describe('a quorum that can be started', () => {
   it('allows forced recovery if no member can lead, as after an interrupted recovery', () => {
     expect(checkRecovery(2, scanOf(survivors, { repairing: [2, 3] }))).toEqual([]);
   });
+});
+
+it.each<[string, number[], boolean, boolean]>([
+  ['no member has data', [], false, true],
+  ['a member has data', [2], false, false],
+  ['the operator discards the survivor', [2], true, true],
+  ['a quorum can start', [2, 3], true, false],
+])('decides on a rebuild if %s', (_, readable, discardSurvivor, isAllowed) => {
+  const scan = scanOf(Object.fromEntries(readable.map((id) => [id, 5])));
+  expect([
+    checkRebuild(scan, { discardSurvivor }).length === 0,
+    serverAgainstRebuild(readable, { servers: 3, discardSurvivor }) === null,
+  ]).toEqual([isAllowed, isAllowed]);
 });

@@ -36,6 +36,14 @@ export function checkRebuild(
     : [...running, recoveryErrors.survivorExists({ survivor: best })];
 }
 
+/** The same rule for ZooKeeper servers: returns the server whose readable tree forbids the rebuild, or null. */
+export function serverAgainstRebuild(
+  readable: readonly number[],
+  { servers, discardSurvivor }: { readonly servers: number } & Pick<RebuildSource, 'discardSurvivor'>,
+): number | null {
+  return discardSurvivor && readable.length < majorityOf(servers) ? null : (readable[0] ?? null);
+}
+
 /** The most up-to-date readable member. Ties go to an undamaged directory. */
 export function recommendedSurvivor({ comparison, members }: FolderScan): number | null {
   return members.find(({ member }) => directoryName(member) === comparison.recommended)?.member ?? null;

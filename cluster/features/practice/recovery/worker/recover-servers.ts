@@ -2,7 +2,6 @@
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { majorityOf } from '#base/majority.ts';
 import { fail, ok } from '#base/result.ts';
 import type { JobInput, JobOutcome } from '#control/jobs/jobs.ts';
 import { catchFileErrors } from '#control/jobs/unusable-file.ts';
@@ -14,6 +13,7 @@ import { confirmedPlan, recoveredTree } from '#features/shared/copies/write-reco
 import { scanServer } from '#features/shared/server-scan/worker/server-scan.ts';
 import { copiesErrors } from '#i18n/messages/copies.en.ts';
 import { serverCopy } from '#zookeeper-files/input/group-copies.ts';
+import { serverAgainstRebuild } from './preconditions.ts';
 
 export function recoverServersJob(
   input: JobInput<typeof recoveryJobs.recoverServers>,
@@ -26,9 +26,8 @@ export function recoverServersJob(
       const directory = await scanServer(server, { id: server.id });
       if (directory.kind === 'server' && Number(directory.state?.zxid ?? 0) > 0) readable.push(server.id);
     }
-    const [member] = readable;
-    const mayDiscard = input.discardSurvivor === true && readable.length < majorityOf(servers.length);
-    if (member !== undefined && !mayDiscard) return fail(copiesErrors.stillReadable({ member }));
+    const member = serverAgainstRebuild(readable, { ...input, servers: servers.length });
+    if (member !== null) return fail(copiesErrors.stillReadable({ member }));
     const scan =
       backup === null
         ? await scanCopies(
