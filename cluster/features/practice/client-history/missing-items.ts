@@ -110,7 +110,10 @@ export class MissingItems implements HoldingsListener {
   watched(session: ObservedSession, path: string): void {
     const { id, watched } = session;
     this.used.add(path);
-    this.#roles.addWatch(path, { watched, owned: () => this.#host.sessions().ephemerals.pathsOf(id) });
+    const { ephemerals } = this.#host.sessions();
+    // Only a client with a znode of its own can wait in a queue.
+    if (ephemerals.pathsOf(id, 1).length > 0)
+      this.#roles.addWatch(path, { watched, owned: () => ephemerals.pathsOf(id) });
     this.#watches.watched(session, path);
   }
 
