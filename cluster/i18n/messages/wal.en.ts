@@ -50,7 +50,7 @@ export const walMessages = defineMessages('wal', {
   directoriesMissing: {
     one: 'The ensemble has {members} members, but only one has a data directory that could be checked.',
     other:
-      'The ensemble has {members} members, but only {count} directories were provided. The other logs were not checked.',
+      'The ensemble has {members} members, but only {count} have a data directory that could be checked.',
   },
   survivorUnderRepair: 'The survivor lost acknowledged log entries that have not been restored yet.',
   survivorFenced: 'The survivor fenced itself: {reason}',

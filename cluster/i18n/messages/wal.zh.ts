@@ -46,7 +46,7 @@ export const wal: Translation<typeof walMessages> = {
   noSnapshot: '该成员还没有快照。',
   noLog: '该成员没有日志。',
   directorySkipped: '无法读取{name}：{reason}。只有它才有的内容未计入。',
-  directoriesMissing: '集群有 {members} 个成员，但只提供了 {count} 个目录。其余日志未经检查。',
+  directoriesMissing: '集群有 {members} 个成员，但只有 {count} 个数据目录可供检查。',
   survivorUnderRepair: '幸存成员丢失了一部分已确认的日志，尚未能找回。',
   survivorFenced: '幸存成员已隔离自身：{reason}',
   conflictingEntries: '{names}在同一任期的条目 {index} 处不同：其中有一个是错误的。',
