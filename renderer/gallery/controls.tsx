@@ -1,9 +1,11 @@
 /** Gallery section for buttons and form controls. */
+
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { Button, IconButton } from '#renderer/ui/button.tsx';
 import { Checkbox } from '#renderer/ui/checkbox.tsx';
 import { ConfirmPhrase } from '#renderer/ui/confirm-phrase.tsx';
+import { ConfirmButtons } from '#renderer/ui/confirmation.tsx';
 import { Field, Select, TextArea, TextInput } from '#renderer/ui/field.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
 import { Switch } from '#renderer/ui/switch.tsx';
@@ -59,6 +61,15 @@ export function Controls() {
             )}
           />
           <Field label="Text area" control={(ids) => <TextArea {...ids} rows={3} />} />
+        </div>
+      </Panel>
+      <Panel title="Confirmation">
+        <div className="px-3 pb-5">
+          <ConfirmButtons
+            action="Delete"
+            onConfirm={() => setConfirmed(confirmed + 1)}
+            onCancel={() => setConfirmed(0)}
+          />
         </div>
       </Panel>
       <Panel title="Typed confirmation">

@@ -8,6 +8,7 @@ import { ErrorBoundary } from './error-boundary.tsx';
 import { Panel } from './panel.tsx';
 import { Popover } from './popover.tsx';
 import { Tabs } from './tabs.tsx';
+import { TooltipProvider } from './tooltip.tsx';
 
 await loadCatalogue('en');
 let isBroken: boolean;
@@ -27,7 +28,7 @@ function Page({ children }: { readonly children: ReactNode }) {
   return (
     <LanguageProvider language="en">
       <p>The rest of the page</p>
-      {children}
+      <TooltipProvider>{children}</TooltipProvider>
     </LanguageProvider>
   );
 }

@@ -38,7 +38,8 @@ it.each([
   expect(
     String((await home.run(['ls', '/muster-shop'])).stdout)
       .trim()
-      .split('\n'),
+      .split('\n')
+      .filter((name) => name !== 'checkout'),
   ).toEqual(kept);
   expect(String((await home.run(['get', '/muster-shop/price'])).stdout).trim()).toBe('10');
   expect(String((await home.run(['explain'])).stdout)).toContain(

@@ -77,6 +77,8 @@ export const nextStepMessages = defineMessages('nextStep', {
     'Member {member} continues alone with its data, and all sessions expire. The other members ({members}) must then be replaced.',
   recoverServersKeeps:
     'Every member gets the {znodes} znodes of member {member}, and the old files are archived.',
+  sessionsKept: 'The sessions are kept.',
+  sessionsExpire: 'All sessions expire.',
   recoverLoses: {
     one: 'At least 1 later entry of the log is lost, and it may have been acknowledged.',
     other: 'At least {count} later entries of the log are lost, and they may have been acknowledged.',

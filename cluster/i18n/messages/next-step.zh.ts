@@ -71,6 +71,8 @@ export const nextStep: Translation<typeof nextStepMessages> & ErrorTranslation<t
   recoverKeeps:
     '成员 {member} 以自己的数据单独继续运行，所有会话都会过期。之后必须替换其他成员（{members}）。',
   recoverServersKeeps: '每个成员都将得到成员 {member} 的 {znodes} 个 znode，旧文件将被归档。',
+  sessionsKept: '会话会保留。',
+  sessionsExpire: '所有会话都会过期。',
   recoverLoses: '日志中至少丢失 {count} 个之后的条目，它们可能已被确认。',
   rebuild: '从最新备份重建',
   rebuildWhy: '没有可读的数据目录，因此备份是数据的唯一副本。',

@@ -7,14 +7,14 @@ export const en = {
     'A shop stores its orders here. Muster takes a backup, lets a member fall behind, and then destroys the other disks.',
 
   'decision.open': 'Decide what to keep…',
-  'decision.title': 'The quorum is lost for good. Which copy of the data do you continue from?',
+  'decision.title': 'Too few disks are left for a quorum. Which copy of the data do you continue from?',
   'decision.why':
-    'No program can know whether the lost disks will return, or which writes you can give up, so the autopilot stops here. If a disk can return, wait for it.',
+    'No program can know whether the lost disks will return, or which writes you can give up, so the autopilot stops here. If a disk can return, wait for it. The lists come from Muster’s own record of what the clients were told.',
   'decision.comparing': 'Comparing the remaining copies…',
   'decision.notNeeded': 'There is nothing to decide now. Close this dialog, and take the next step.',
   'decision.copies': 'What each copy still holds',
-  'decision.acknowledged': 'Clients were told',
-  'decision.allStored': 'All these writes are stored',
+  'decision.acknowledged': 'Acknowledged writes',
+  'decision.order': 'Oldest first',
   'decision.earlier': 'Earlier writes',
   'decision.member': 'Member {member}',
   'decision.backup': 'Backup of {time}',

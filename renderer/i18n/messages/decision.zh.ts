@@ -10,14 +10,14 @@ export const zh = {
     '一家商店在这里存储订单。Muster 先做一次备份，让一个成员落后，然后毁掉其他磁盘。',
 
   'decision.open': '决定保留什么…',
-  'decision.title': '法定人数已永久丧失。你要从哪一份数据副本继续？',
+  'decision.title': '剩余的磁盘不足法定人数。你要从哪一份数据副本继续？',
   'decision.why':
-    '程序无法知道丢失的磁盘能否找回，也不知道你可以放弃哪些写入，因此自动恢复到此为止。如果磁盘能够找回，请等待。',
+    '程序无法知道丢失的磁盘能否找回，也不知道你可以放弃哪些写入，因此自动恢复到此为止。如果磁盘能够找回，请等待。下列清单来自 Muster 自己对客户端所获确认的记录。',
   'decision.comparing': '正在比较剩余的副本…',
   'decision.notNeeded': '现在没有需要决定的事。请关闭此对话框，执行下一步。',
   'decision.copies': '每份副本还保有什么',
-  'decision.acknowledged': '已向客户端确认',
-  'decision.allStored': '这些写入都已存储',
+  'decision.acknowledged': '已确认的写入',
+  'decision.order': '从旧到新',
   'decision.earlier': '更早的写入',
   'decision.member': '成员 {member}',
   'decision.backup': '{time} 的备份',

@@ -98,7 +98,7 @@ describe('planRecovery', () => {
       isDone: false,
     });
     expect(plan.warnings.map(String)).toEqual([
-      'The ensemble has 3 members, but only 2 directories were provided. The other logs were not checked.',
+      'The ensemble has 3 members, but only 2 have a data directory that could be checked.',
     ]);
   });
 

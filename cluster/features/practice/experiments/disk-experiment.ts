@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { Outcome } from '#api/errors.ts';
 import { faultRequest } from '#api/faults/faults.ts';
+import { isEnsembleServing } from '#api/findings/findings.ts';
 import { hasLostText } from '#api/recovery/lost-writes.ts';
 import type { NextStep } from '#api/recovery/next-step.ts';
 import { majorityOf } from '#base/majority.ts';
@@ -34,6 +35,8 @@ const firstOrder = 1001;
 /** A busy machine can take seconds for a handshake or a write, which is no reason to give up. */
 const requestTimeoutMs = 15_000;
 const pollMs = 100;
+/** The shop stays connected for this long after the failure, so that the timeline shows its return. */
+const returnMs = 3_000;
 /** The last writes are spread out, so that the timeline shows the members falling behind. */
 const pauseMs = 500;
 
@@ -74,13 +77,19 @@ export class DiskExperiment {
     const lost = ordered.slice(behind.length);
     const servers = lost.map(({ clientPort }) => `127.0.0.1:${clientPort}`).join();
     const client = createZkClient({ servers, role: 'example', requestTimeoutMs });
-    [this.#isPreparing, this.#isCancelled] = [true, false];
-    const losing = this.#loseDisks(client, { behind, lost: lost.map(({ id }) => id) }).finally(() => {
-      this.#isPreparing = false;
-    });
+    this.#isPreparing = true;
+    // The client of an earlier run may still be registered.
+    const losing = this.close()
+      .then(() => {
+        this.#isCancelled = false;
+        return this.#loseDisks(client, { behind, lost: lost.map(({ id }) => id) });
+      })
+      .finally(() => {
+        this.#isPreparing = false;
+      });
     this.#finished = backgroundTasks.run(async () => {
       const done = await losing.finally(() => client.close());
-      if (done.ok && accounts.open !== null) await this.#answer(accounts.open);
+      if (done.ok && accounts.open !== null) await this.#follow(accounts.open);
     });
     return losing;
   }
@@ -131,14 +140,25 @@ export class DiskExperiment {
     return fail(diskExperimentErrors.notReady());
   }
 
-  async #answer(failure: Failure): Promise<void> {
-    for (let isOver = false; !isOver && !this.#isCancelled; await sleep(pollMs)) {
-      isOver = failure.endedAtMs !== null;
-      const { lostWrites } = failure.data;
-      const decided = messages.decided({ loss: hasLostText(lostWrites) });
-      // The injection can also be undone, which returns the disks.
-      failure.experimentAnswer =
-        lostWrites.count > 0 ? decided : isOver ? messages.disksReturned : messages.undecided;
+  /** Answers the experiment's question. After a recovery, the shop registers again, as a correct client does. */
+  async #follow(failure: Failure): Promise<void> {
+    let client: ZkClient | null = null;
+    const isOver = () => Date.now() - (failure.endedAtMs ?? Number.POSITIVE_INFINITY) > returnMs;
+    try {
+      for (; !isOver() && !this.#isCancelled; await sleep(pollMs)) {
+        const { lostWrites } = failure.data;
+        const view = this.#source.view();
+        // The injection can also be undone, which returns the disks.
+        const withoutLoss = failure.endedAtMs === null ? messages.undecided : messages.disksReturned;
+        failure.experimentAnswer =
+          lostWrites.count > 0 ? messages.decided({ loss: hasLostText(lostWrites) }) : withoutLoss;
+        if (client !== null || lostWrites.count === 0 || !isEnsembleServing(view)) continue;
+        client = createZkClient({ servers: view.connect, role: 'example', requestTimeoutMs });
+        const created = await client.create({ path: registration, mode: 'ephemeral' });
+        if (!created.ok) failure.events.add({ kind: 'data', atMs: Date.now(), text: created.error.what });
+      }
+    } finally {
+      await client?.close();
     }
   }
 }

@@ -210,6 +210,7 @@ async function planServerRecovery(
       lostWrites,
       preview: [
         messages.recoverServersKeeps({ member, znodes: plan.znodes }),
+        plan.sessions === 'kept' ? messages.sessionsKept : messages.sessionsExpire,
         ...plan.missing.map(({ what }) => what),
         // A complete list names the writes that this warning can only suspect.
         ...plan.warningDetails.flatMap(({ kind, what }) =>

@@ -36,7 +36,7 @@ export function CopiesPicture({ decision: { copies, choices } }: { readonly deci
           color="bg-sunken"
           labels={[t('decision.earlier'), ...namesOf(choices, total)]}
         />
-        <dd>{t('decision.allStored')}</dd>
+        <dd>{t('decision.order')}</dd>
       </div>
       {copies.map((copy) => (
         <div key={copy.member ?? 'backup'} className={rowStyle}>
