@@ -260,15 +260,6 @@ export const scenes = {
       }
     },
   },
-  decision: {
-    hash: '#/overview',
-    prepare: async (page, muster) => {
-      await muster('fault', 'heal');
-      await page.locator('[data-experiment=loseTwoDisks]').click();
-      await page.locator('main section section button').getByText('…').click();
-      await page.getByRole('dialog').getByRole('table').first().waitFor();
-    },
-  },
   lostMajority: {
     hash: '#/recovery/force',
     prepare: async (page, muster) => {
@@ -280,6 +271,15 @@ export const scenes = {
       await page.waitForTimeout(1_000);
       // Collapse the first step, which shows the paths of the temporary folder.
       await page.locator('main ol button[aria-expanded=true]').first().click();
+    },
+  },
+  decision: {
+    hash: '#/overview',
+    prepare: async (page, muster) => {
+      await muster('reset', '--yes');
+      await page.locator('[data-experiment=loseTwoDisks]').click();
+      await page.locator('main section section button').getByText('…').click();
+      await page.getByRole('dialog').getByRole('table').first().waitFor();
     },
   },
   cockpit: {

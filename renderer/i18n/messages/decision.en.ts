@@ -9,7 +9,7 @@ export const en = {
   'decision.open': 'Decide what to keep…',
   'decision.title': 'Too few disks are left for a quorum. Which copy of the data do you continue from?',
   'decision.why':
-    'No program can know whether the lost disks will return, or which writes you can give up, so the autopilot stops here. If a disk can return, wait for it. The lists come from Muster’s own record of what the clients were told.',
+    'No program can know whether the lost disks will return, or which writes you can give up, so the autopilot stops here. If a disk can return, wait for it. The lists come from what Muster has seen the members acknowledge.',
   'decision.comparing': 'Comparing the remaining copies…',
   'decision.notNeeded': 'There is nothing to decide now. Close this dialog, and take the next step.',
   'decision.copies': 'What each copy still holds',

@@ -5,7 +5,6 @@ import { dirname, join } from 'node:path';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { Outcome } from '#api/errors.ts';
 import { isEnsembleServing } from '#api/findings/findings.ts';
-import type { Decision } from '#api/recovery/next-step.ts';
 import type { ScannedMember, ServerDirectory } from '#api/recovery/recovery.ts';
 import { majorityOf } from '#base/majority.ts';
 import { ok } from '#base/result.ts';
@@ -15,7 +14,7 @@ import type { ChangeEnvironment } from '#control/supervisor/environment.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { nextStepMessages as messages } from '#i18n/messages/next-step.en.ts';
 import { versionFoldersOf } from '../recovery/known-server.ts';
-import { type LastResortSource, planDecision, planLastResort } from './last-resort.ts';
+import { type LastResortSource, planLastResort } from './last-resort.ts';
 import type { Directory, Inspection } from './situation.ts';
 
 export type DirectorySource = Pick<LastResortSource, 'recovery'> &
@@ -34,18 +33,9 @@ export async function inspectDirectories(
   const { scan, ...inspection } = judged.value;
   if (inspection.hasQuorum || isEnsembleServing(ensemble)) return ok({ ...inspection, lastResort: null });
   const lastResort = await planLastResort(source, scan);
-  return lastResort.ok ? ok({ ...inspection, lastResort: lastResort.value }) : lastResort;
-}
-
-/** Null while the ensemble serves, or its members can start and form a quorum. */
-export async function readDecision(
-  source: InspectionSource,
-  ensemble: EnsembleView,
-): Outcome<Decision | null> {
-  if (isEnsembleServing(ensemble)) return ok(null);
-  const judged = await judgeDirectories(source, ensemble);
-  if (!judged.ok) return judged;
-  return judged.value.hasQuorum ? ok(null) : planDecision(source, judged.value.scan);
+  return lastResort.ok
+    ? ok({ ...inspection, lastResort: lastResort.value.step, decide: lastResort.value.decide })
+    : lastResort;
 }
 
 export async function judgeDirectories(source: DirectorySource, { engine, health }: EnsembleView) {

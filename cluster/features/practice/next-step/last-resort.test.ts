@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { RecoveryScan } from '#api/recovery/recovery.ts';
 import { fail, ok } from '#base/result.ts';
 import { writeBackup } from '#features/shared/tree-files/backup-format.ts';
-import { type LastResortSource, planDecision, planLastResort } from './last-resort.ts';
+import { type LastResortSource, planLastResort } from './last-resort.ts';
 
 const survivor = { kind: 'readable', state: { zxid: '50' }, damage: [] };
 const absent = { kind: 'absent' };
@@ -67,14 +67,15 @@ function lostQuorum(directory: object, recovery: object = {}, engine = 'raft') {
 async function lastResort(...state: Parameters<typeof lostQuorum>): Promise<string> {
   const planned = await planLastResort(...lostQuorum(...state));
   return planned.ok
-    ? (planned.value.calls[0]?.command ?? planned.value.kind)
+    ? (planned.value.step.calls[0]?.command ?? planned.value.step.kind)
     : `failed: ${planned.error.what}`;
 }
 
 describe('the decision', () => {
   it('compares the survivor with the newest backup of the ensemble', async () => {
     await Promise.all([addBackup('a', 10), addBackup('b', 30), addBackup('c', 90, 'other')]);
-    const decision = await planDecision(...lostQuorum(survivor));
+    const planned = await planLastResort(...lostQuorum(survivor));
+    const decision = planned.ok ? await planned.value.decide() : planned;
     const { copies = [], choices = [] } = decision.ok ? decision.value : {};
     expect(
       copies.map(({ member, backup, state, lacks }) => [member ?? backup?.name, state, lacks?.count]),

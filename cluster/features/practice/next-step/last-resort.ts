@@ -41,6 +41,12 @@ interface Choice {
   readonly zxid: number;
 }
 
+/** The forced recovery, or else why it was refused. */
+interface Recovery {
+  readonly survivor: Choice | null;
+  readonly refusals: readonly DisplayText[];
+}
+
 /** The choices, the one that keeps the most first, and why the others were refused. */
 interface Choices {
   readonly steps: readonly NextStep[];
@@ -48,24 +54,33 @@ interface Choices {
   readonly refusals: readonly DisplayText[];
 }
 
-export async function planLastResort(source: LastResortSource, scan: RecoveryScan): Outcome<NextStep> {
-  const planned = await planChoices(source, scan, { needsAll: false });
-  if (!planned.ok) return planned;
-  const [first] = planned.value.steps;
-  if (first !== undefined)
-    return ok({ ...first, lostWrites: first.lostWrites && shortened(first.lostWrites) });
-  const [problem] = planned.value.refusals;
-  return ok(
-    problem === undefined
-      ? startAgain(messages.resetWithoutData)
-      : obstacle(messages.examineCopies, messages.examineCopiesWhy({ problem })),
-  );
+export interface LastResort {
+  readonly step: NextStep;
+  /** Adds the other choices, without reading the data directories again. */
+  decide(): Outcome<Decision>;
 }
 
-export async function planDecision(source: LastResortSource, scan: RecoveryScan): Outcome<Decision> {
-  const planned = await planChoices(source, scan, { needsAll: true });
+export async function planLastResort(source: LastResortSource, scan: RecoveryScan): Outcome<LastResort> {
+  const recovery = await planRecovery(source, scan);
+  if (!recovery.ok) return recovery;
+  const planned = await addRebuild(source, recovery.value, { needsAll: false });
   if (!planned.ok) return planned;
-  const { steps, backup } = planned.value;
+  const decide = async () => {
+    const all =
+      planned.value.backup === null ? await addRebuild(source, recovery.value, { needsAll: true }) : planned;
+    return all.ok ? ok(compareCopies(source, scan, all.value)) : all;
+  };
+  return ok({ step: firstStep(planned.value), decide });
+}
+
+function firstStep({ steps: [first], refusals: [problem] }: Choices): NextStep {
+  if (first !== undefined) return { ...first, lostWrites: first.lostWrites && shortened(first.lostWrites) };
+  return problem === undefined
+    ? startAgain(messages.resetWithoutData)
+    : obstacle(messages.examineCopies, messages.examineCopiesWhy({ problem }));
+}
+
+function compareCopies(source: LastResortSource, scan: RecoveryScan, { steps, backup }: Choices): Decision {
   const lacksOf = (kept: KeptState) => {
     const { count, doubt } = source.losses.preview(kept);
     return { count, doubt };
@@ -86,7 +101,7 @@ export async function planDecision(source: LastResortSource, scan: RecoveryScan)
       lacks,
     });
   }
-  return ok({ copies, choices: [...steps] });
+  return { copies, choices: [...steps] };
 }
 
 function shortened({ operations, omitted, ...loss }: LostWrites): LostWrites {
@@ -94,12 +109,7 @@ function shortened({ operations, omitted, ...loss }: LostWrites): LostWrites {
   return { ...loss, operations: first, omitted: omitted + operations.length - first.length };
 }
 
-/** Planning a rebuild reads the whole backup. Without `needsAll`, only a backup that keeps more is read. */
-async function planChoices(
-  source: LastResortSource,
-  scan: RecoveryScan,
-  { needsAll }: { readonly needsAll: boolean },
-): Outcome<Choices> {
+async function planRecovery(source: LastResortSource, scan: RecoveryScan): Outcome<Recovery> {
   for (const scanned of scan.members) {
     const problem = await readProblem(scanned);
     if (problem !== null) return fail(nextStepErrors.directoryUnknown({ member: scanned.member, problem }));
@@ -107,7 +117,16 @@ async function planChoices(
   const refusals: DisplayText[] = [];
   const isZooKeeper = source.ensembleStore.engine === 'zookeeper';
   const recovery = await (isZooKeeper ? planServerRecovery : planForcedRecovery)(source, scan, refusals);
-  if (!recovery.ok) return recovery;
+  return recovery.ok ? ok({ survivor: recovery.value, refusals }) : recovery;
+}
+
+/** Planning a rebuild reads the whole backup. Without `needsAll`, only a backup that keeps more is read. */
+async function addRebuild(
+  source: LastResortSource,
+  { survivor, refusals: earlier }: Recovery,
+  { needsAll }: { readonly needsAll: boolean },
+): Outcome<Choices> {
+  const refusals = [...earlier];
   const listed = await tryFileOperation(() => new BackupStore(source.ensembleStore.path).list());
   if (!listed.ok) return listed;
   refusals.push(
@@ -117,7 +136,6 @@ async function planChoices(
     source.losses.isOwn({ cluster, present: formatClusterId(source.ensembleStore.record) })
       ? Number(zxid)
       : 0;
-  const survivor = recovery.value;
   const steps = survivor === null ? [] : [survivor.step];
   // The backups of this ensemble come first, and among them the newest.
   const backups = listed.value.backups

@@ -17,7 +17,12 @@ import { isMisconfigured } from '../faults/zookeeper/configuration-file.ts';
 import { isVolumeFull } from '../health/free-space.ts';
 import type { MembershipService } from '../membership/membership-service.ts';
 import { memberCorrection, serverCorrection } from './corrections.ts';
-import { filesChangedAtMs, type InspectionSource, readDecision, unresolvedError } from './inspection.ts';
+import {
+  filesChangedAtMs,
+  type InspectionSource,
+  inspectDirectories,
+  unresolvedError,
+} from './inspection.ts';
 import { InspectionCache } from './inspection-cache.ts';
 import { applicableSteps, memberSteps, patienceMs } from './rules.ts';
 import type { Component, Correction, EnsembleSituation, MemberFacts } from './situation.ts';
@@ -105,11 +110,17 @@ export class NextStepService {
     );
   }
 
-  /** A drill withholds it whenever it withholds the next step. */
+  /** Null while the members serve or can form a quorum. A drill withholds it whenever it withholds the next step. */
   async decision(): Outcome<Decision | null> {
     const { view, hidesFaults } = this.#environment;
-    if (hidesFaults && this.next()?.lostWrites === undefined) return ok(null);
-    return readDecision(this.#environment, view());
+    const isNext = this.next()?.lostWrites !== undefined;
+    if (isEnsembleServing(view()) || (hidesFaults && !isNext)) return ok(null);
+    const cached = isNext ? this.#situationOf(view()).inspect() : null;
+    const inspected =
+      cached !== null && !('kind' in cached)
+        ? ok(cached)
+        : await inspectDirectories(this.#environment, view());
+    return inspected.ok ? (inspected.value.decide?.() ?? ok(null)) : inspected;
   }
 
   /** The steps from which the autopilot chooses. They can reveal the fault of a drill, so no client may read them. */

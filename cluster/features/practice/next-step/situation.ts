@@ -1,9 +1,10 @@
 /** The facts from which the next step is chosen. */
 
 import type { EnsembleView, MemberView } from '#api/ensemble/ensemble.ts';
+import type { Outcome } from '#api/errors.ts';
 import type { ComponentRepair } from '#api/faults/faults.ts';
 import type { Finding } from '#api/findings/health.ts';
-import type { NextStep } from '#api/recovery/next-step.ts';
+import type { Decision, NextStep } from '#api/recovery/next-step.ts';
 import type { DisplayText } from '#i18n/message.ts';
 
 export interface EnsembleSituation {
@@ -64,6 +65,8 @@ export interface Inspection {
   readonly hasQuorum: boolean;
   /** A forced recovery, a rebuild, a new ensemble or an obstacle. Null while the ensemble serves or `hasQuorum` holds. */
   readonly lastResort: NextStep | null;
+  /** Compares all ways to continue. Present with `lastResort`. */
+  readonly decide?: () => Outcome<Decision>;
 }
 
 export interface Directory {

@@ -9,7 +9,12 @@ import { ExportButton } from '../text/export-button.tsx';
 
 /** The export has the others. */
 const rowsMax = 200;
-const columns = ['lostWrites.operation', 'lostWrites.path', 'lostWrites.value', 'lostWrites.client'] as const;
+const columns = [
+  ['lostWrites.operation', 'w-18'],
+  ['lostWrites.path', 'w-[36%]'],
+  ['lostWrites.value', ''],
+  ['lostWrites.client', 'w-[28%]'],
+] as const;
 
 export function LostWritesList(props: { readonly loss: LostWrites; readonly isDone?: boolean }) {
   const localize = useLocalize();
@@ -35,11 +40,11 @@ function Operations({ loss, label }: { readonly loss: LostWrites; readonly label
   const more = loss.operations.length - rows.length + loss.omitted;
   return (
     <ScrollRegion label={label} className="max-h-36 overflow-y-auto rounded-md border border-line bg-surface">
-      <table className="w-full text-left text-xs [&_td]:px-2 [&_td]:py-0.5 [&_td]:align-top">
+      <table className="w-full table-fixed text-left text-xs [&_td]:px-2 [&_td]:py-0.5 [&_td]:align-top">
         <thead className="sticky top-0 bg-sunken text-ink-2">
           <tr>
-            {columns.map((column) => (
-              <th key={column} scope="col" className="px-2 py-0.5 font-medium">
+            {columns.map(([column, width]) => (
+              <th key={column} scope="col" className={classNames('px-2 py-0.5 font-medium', width)}>
                 {t(column)}
               </th>
             ))}
@@ -50,7 +55,7 @@ function Operations({ loss, label }: { readonly loss: LostWrites; readonly label
             <tr key={position}>
               <td className="whitespace-nowrap">{t(`operation.${it.operation}`)}</td>
               <td className="font-mono wrap-anywhere">{escapeControls(it.path)}</td>
-              <td className="font-mono wrap-anywhere">{escapeControls(localize(valueText(it)))}</td>
+              <Value text={escapeControls(localize(valueText(it)))} />
               <td className="wrap-anywhere">{escapeControls(localize(it.client))}</td>
             </tr>
           ))}
@@ -58,5 +63,14 @@ function Operations({ loss, label }: { readonly loss: LostWrites; readonly label
       </table>
       {more > 0 && <p className="px-2 py-0.5 text-xs text-ink-3">{t('lostWrites.more', { count: more })}</p>}
     </ScrollRegion>
+  );
+}
+
+/** A long value is cut to one line, so that the other writes stay in view. Its tooltip and the export have the rest. */
+function Value({ text }: { readonly text: string }) {
+  return (
+    <td title={text} className="truncate font-mono">
+      {text}
+    </td>
   );
 }
