@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { EngineName } from '#api/engine/engines.ts';
 import { findingTodo } from '#api/findings/advice.ts';
 import type { HealthReason } from '#api/findings/health.ts';
-import { emptyView } from '#app/testing/idle-ensemble.ts';
+import { emptyChange, emptyView } from '#app/testing/idle-ensemble.ts';
 import { majorityOf } from '#base/majority.ts';
 import { createSeededRandom } from '#base/seeded-random.ts';
 import { sampleMembers, stopped } from '#control/supervisor/testing/sample-ensemble.ts';
@@ -318,4 +318,11 @@ describe('a member that was killed while the others serve', () => {
   ])('is inspected first %s', (_, samples, options) => {
     expect(kindsOf(samples, options)).toEqual(['inspect', 'inspect']);
   });
+});
+
+it('continues a failed membership change although every member runs', () => {
+  const facts = situation([up, up, up]);
+  const change = { ...emptyChange, kind: 'replace', member: 3, state: 'failed' } as const;
+  const steps = applicableSteps({ ...facts, ensemble: { ...facts.ensemble, change } });
+  expect(steps.map(({ kind }) => kind)).toEqual(['finishChange']);
 });

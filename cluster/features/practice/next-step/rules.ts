@@ -123,7 +123,7 @@ export function memberSteps(situation: EnsembleSituation): readonly NextStep[] {
   const resumes = resumeSuspended(situation);
   const prompt = promptSteps(situation);
   if (prompt.length > 0) return [...resumes, ...prompt];
-  if (!needsInspection(situation) && !isUnfinished(situation.ensemble.change)) return resumes;
+  if (!needsInspection(situation)) return resumes;
   const inspection = situation.inspect() ?? steps.inspect;
   if ('kind' in inspection) return [...resumes, inspection];
   return [...resumes, ...Object.values(dataRules).flatMap((rule) => rule({ ...situation, inspection }))];
@@ -178,6 +178,7 @@ function needsInspection(situation: EnsembleSituation): boolean {
   const isElectionOverdue = quietMs >= electionMs || !mayAnyLead || ensemble.settings.elections === 'manual';
   return (
     (!isEnsembleServing(ensemble) && isElectionOverdue) ||
+    isUnfinished(ensemble.change) ||
     ensemble.health.reasons.some(({ kind }) => dataFindings.has(kind)) ||
     members.some(
       (member) =>
