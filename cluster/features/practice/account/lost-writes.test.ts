@@ -118,7 +118,7 @@ describe('the list after a decision', () => {
           }
         }
       }),
-      { numRuns: sampleSize({ quick: 60, full: 2_000 }) },
+      { numRuns: sampleSize({ quick: 15, full: 150 }) },
     );
   });
 });

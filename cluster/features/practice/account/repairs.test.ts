@@ -73,8 +73,17 @@ describe('the account of two lost disks', () => {
   ] as const)('names a replacement only by its outcome: %s', (kind, state, text) => {
     const scene = forceRecovery(loseTwoDisks());
     const change: EnsembleChange = {
-      ...{ id: 'c', kind: 'replace', member: 1, state: 'running', step: 'catchUp', by: 'operator' },
-      ...{ progress: null, cut: null, error: null, archive: null, startedAtMs: scene.nowMs },
+      id: 'c',
+      kind: 'replace',
+      member: 1,
+      state: 'running',
+      step: 'catchUp',
+      by: 'operator',
+      progress: null,
+      cut: null,
+      error: null,
+      archive: null,
+      startedAtMs: scene.nowMs,
     };
     scene.view = { ...scene.view, change };
     scene.set([{ membership: 'learner' }, ledIn(3), removed], 'degraded', [
