@@ -197,7 +197,7 @@ describe.skipIf(!hasChromium)('drills on real ensembles', () => {
     };
     await page.getByRole('button', { name: 'Open lesson' }).waitFor();
     expect(await page.getByText(/^0 of \d+ done$/).allInnerTexts()).toEqual(
-      [11, 14, 16].map((steps) => `0 of ${steps} done`),
+      [13, 14, 16].map((steps) => `0 of ${steps} done`),
     );
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('link', { name: /Checkout stalled briefly/ }).press('Enter');
