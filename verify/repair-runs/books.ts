@@ -46,9 +46,11 @@ export class Books {
   /** Each list must equal what the client now misses, or be a part of that and say so. */
   async compare(servers: string, lists: Readonly<Record<string, LostWrites | undefined>>): Promise<void> {
     const missed = (await this.#missed(servers)).filter((path) => !this.#missedBefore.has(path));
+    // The writes that have created the books can be lost too.
+    const sessions = new Set(this.#record.map(({ session }) => session));
     for (const [name, loss] of Object.entries(lists)) {
       const listed = (loss?.operations ?? []).filter(
-        ({ path, role }) => path.startsWith('/books/') && role === 'application',
+        ({ path, session }) => path.startsWith('/books/') && sessions.has(session),
       );
       const sent = (path: string) =>
         this.#record.find((it) => it.operation !== undefined && it.path === path);

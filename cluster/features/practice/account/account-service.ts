@@ -287,6 +287,7 @@ export class AccountService {
     for (const local of [this.#local, this.#visible]) local?.lanes.operations.set(atMs, kind && { kind });
     this.#effects.isRecovering = kind !== null;
     if (kind === null) return;
+    this.clients.replacedAtMs = atMs;
     const failure = this.#record(operationCause(kind, atMs));
     if (kind === 'restore') return;
     failure.outcome.forced();

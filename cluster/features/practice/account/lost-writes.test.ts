@@ -122,3 +122,11 @@ describe('the list after a decision', () => {
     );
   });
 });
+
+it('dates the end of a session by the recovery that has ended it', async () => {
+  const scene = outage().wait(5_000);
+  const startedAtMs = scene.event('recoveryStarted', 1).nowMs;
+  scene.wait(2_000).event('recoveryFinished', 1, { givenUp: '2,3', lostEntries: 0 });
+  await scene.set([ledIn(3), follows, follows], 'healthy').invalidate(7);
+  expect(scene.account?.clients[0]?.end).toMatchObject({ kind: 'invalidated', atMs: startedAtMs });
+});

@@ -36,6 +36,8 @@ export class ClientService {
   readonly lanes = new ClientLanes();
   readonly sessions: SessionHistory;
   readonly recovery: ApplicationRecovery;
+  /** When the latest recovery, rebuild or restore began. */
+  replacedAtMs = 0;
   readonly #source: ClientSource;
   readonly #listener: ClientListener;
   #view: EnsembleView | null = null;
@@ -139,7 +141,13 @@ export class ClientService {
     this.#checkDueMs = nowMs + checkPeriodMs;
     this.#source.run(async () => {
       try {
-        const context = { source: this.#source, history: this.sessions, view, leader };
+        const context = {
+          source: this.#source,
+          history: this.sessions,
+          view,
+          leader,
+          replacedAtMs: this.replacedAtMs,
+        };
         this.#report((await findEndedSessions(context, suspects)).filter(isListed));
       } finally {
         this.#isChecking = false;

@@ -14,6 +14,8 @@ interface Context {
   readonly history: SessionHistory;
   readonly view: EnsembleView;
   readonly leader: number;
+  /** When the latest recovery, rebuild or restore began. */
+  readonly replacedAtMs: number;
 }
 
 /** Returns the sessions that have ended. After a failed query it returns none, and the caller asks again later. */
@@ -55,7 +57,11 @@ export async function findEndedSessions(
     // Without an entry in the log, an open connection is evidence that the session exists elsewhere.
     if (atMs === undefined && session.connection.closedAtMs === null) return [];
     const kind = atMs === undefined ? 'invalidated' : 'expired';
-    return { session, kind, atMs: Math.min(atMs ?? nowMs, nowMs) } as const;
+    // A replacement of the data ends a session without an entry. Its client can have a new one before this check.
+    const { openedAtMs, closedAtMs } = session.connection;
+    const replacedAtMs =
+      openedAtMs < context.replacedAtMs ? Math.max(context.replacedAtMs, closedAtMs ?? 0) : nowMs;
+    return { session, kind, atMs: Math.min(atMs ?? replacedAtMs, nowMs) } as const;
   });
   return history.end(ends);
 }

@@ -49,6 +49,7 @@ export class Scene {
   /** The znodes on the leader, with the session that owns each, or 0. */
   readonly znodes = new Map<string, number>();
   readonly #expiries = new Map<string, number>();
+  readonly #invalidated = new Set<string>();
   readonly #tasks: Promise<void>[] = [];
   workload = idleView;
   readonly service: AccountService;
@@ -70,7 +71,7 @@ export class Scene {
     query: async (_member, query) => {
       const ids = (query as { only?: string[] }).only ?? [];
       const sessions = ids
-        .filter((id) => !this.#expiries.has(id))
+        .filter((id) => !this.#expiries.has(id) && !this.#invalidated.has(id))
         .map((id) => ({
           id,
           namingPaths: [...this.znodes.keys()].filter((path) => String(this.znodes.get(path)) === id),
@@ -235,6 +236,12 @@ export class Scene {
   expire(sessions: readonly number[]): Promise<void> {
     for (const session of sessions) this.#expiries.set(String(session), this.nowMs);
     for (const [path, owner] of this.znodes) if (sessions.includes(owner)) this.znodes.delete(path);
+    return this.settle();
+  }
+
+  /** The session is gone, and the log has no entry for that. */
+  invalidate(session: number): Promise<void> {
+    this.#invalidated.add(String(session));
     return this.settle();
   }
 
