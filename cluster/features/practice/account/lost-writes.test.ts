@@ -130,3 +130,9 @@ it('dates the end of a session by the recovery that has ended it', async () => {
   await scene.set([ledIn(3), follows, follows], 'healthy').invalidate(7);
   expect(scene.account?.clients[0]?.end).toMatchObject({ kind: 'invalidated', atMs: startedAtMs });
 });
+
+it('does not list the writes that a rebuild has kept, although its log lacks their terms', () => {
+  const scene = outage();
+  scene.service.lossRecord.installed({ zxid: zxidOf(2) }, zxidOf(0, 5));
+  expect(preview(scene, { zxid: zxidOf(4, 5), termEnds: [zxidOf(0, 0), zxidOf(4, 5)] })).toBe('/3');
+});

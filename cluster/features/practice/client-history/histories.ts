@@ -83,9 +83,13 @@ export class Histories {
     // recovery from the intact server discards that one instead.
     const isDiscardedFork = (gap: HistoryGap) =>
       gap.isFork === true && zxid > this.#writes.highestZxid({ fromMs: gap.toMs, toMs });
+    // The log of a rebuilt ensemble has the earlier writes without their terms.
+    const start = this.#all.findLast(({ from }) => from <= zxid)?.from ?? 0;
     return [
       between(zxid, below),
-      ...termEnds.slice(1).map((end, index) => between(termEnds[index] ?? 0, epochOf(end) * epochZxids)),
+      ...termEnds
+        .slice(1)
+        .map((end, index) => between(Math.max(termEnds[index] ?? 0, start - 1), epochOf(end) * epochZxids)),
       ...missing.map(({ from, to }) => between(from - 1, to + 1)),
       ...this.#gapsAt(zxid).map((gap) =>
         isDiscardedFork(gap) ? { after: gap.after, below, fromMs: gap.toMs, toMs } : gap,
