@@ -36,6 +36,8 @@ export interface ObserverHost {
   activate(connection: ConnectionObserver): void;
   /** The watches or the number of writes of the connection have changed. Under load, that is reported later. */
   defer(connection: ConnectionObserver): void;
+  /** A write of this epoch is being acknowledged. */
+  acknowledged(epoch: number): void;
   /** Something has happened that must not be lost if the process is killed. */
   reportSoon(): void;
 }
@@ -355,6 +357,7 @@ export class ConnectionObserver {
         if (kind === writeKinds.createEphemeral) this.#label.inspect(packetOf(request));
         this.#unreported.writes += 1;
         this.#host.defer(this);
+        this.#host.acknowledged(int32At(reply.bytes, reply.at + 4));
       }
     }
   }

@@ -209,6 +209,25 @@ it('reports each write at once, and announces when it starts to batch them', asy
   expect(reports.map(({ isBatching }) => isBatching)).toEqual([...new Array(59).fill(false), true]);
 });
 
+it('reports the first write of an epoch, and the first after a pause, at once while it batches', async () => {
+  const { clock, traffic, send, deliver, reports } = connect();
+  const isPrompt = async (epoch: number) => {
+    for (let count = 0; count < 100; count += 1) traffic.reportSoon();
+    await Promise.resolve();
+    reports.length = 0;
+    const reply = { xid: send(remove), zxid: zxid(epoch * 2 ** 32), response: { kind: 'deleted' } } as const;
+    deliver('toClient', encodeReply(reply));
+    await Promise.resolve();
+    return reports.some(({ writes }) => writes.length > 0);
+  };
+  const beforePause = [await isPrompt(1), await isPrompt(1), await isPrompt(2), await isPrompt(2)];
+  for (const _period of [1, 2]) {
+    clock.nowMs += 200;
+    traffic.tick();
+  }
+  expect([...beforePause, await isPrompt(2)]).toEqual([true, false, true, false, true]);
+});
+
 it('survives any request that the server acknowledges', () => {
   fc.assert(
     fc.property(fc.integer({ min: -11, max: 107 }), fc.uint8Array({ maxLength: 40 }), (opcode, body) => {

@@ -32,6 +32,9 @@ export class TrafficObserver implements ObserverHost {
   #isBatching = false;
   #wasBatching = false;
   #isScheduled = false;
+  /** The epoch of the latest write. Null after a whole period without one. */
+  #epoch: number | null = null;
+  #hasWritten = false;
   #tickedAtMs = 0;
   #tickDueMs = Number.POSITIVE_INFINITY;
   #suspendedAtMs = 0;
@@ -60,6 +63,8 @@ export class TrafficObserver implements ObserverHost {
     this.#periodStartMs = nowMs;
     this.#isBatching = this.#changes > promptChangesMax;
     this.#changes = 0;
+    if (!this.#hasWritten) this.#epoch = null;
+    this.#hasWritten = false;
     this.flush();
   }
 
@@ -79,14 +84,26 @@ export class TrafficObserver implements ObserverHost {
     this.reportSoon();
   }
 
+  /** The first write after an election or a pause dates the end of a stop, so it never waits for a batch. */
+  acknowledged(epoch: number): void {
+    this.#hasWritten = true;
+    if (epoch === this.#epoch) return;
+    this.#epoch = epoch;
+    this.#schedule();
+  }
+
   reportSoon(): void {
     this.#changes += 1;
-    if (this.#isBatching || this.#isScheduled) return;
+    if (!this.#isBatching) this.#schedule();
+  }
+
+  #schedule(): void {
+    if (this.#isScheduled) return;
     this.#isScheduled = true;
     // A member writes to its sockets at the end of the event loop turn, which is later than this.
     void Promise.resolve().then(() => {
       this.#isScheduled = false;
-      this.#isBatching = this.#changes > promptChangesMax;
+      this.#isBatching ||= this.#changes > promptChangesMax;
       this.flush();
     });
   }
@@ -117,14 +134,16 @@ export class TrafficObserver implements ObserverHost {
       return report ?? [];
     });
     const isBatching = this.#isBatching;
-    if (connections.length + this.#logChanges.length === 0 && isBatching === this.#wasBatching) return;
+    const writes = this.writes.take();
+    const count = connections.length + this.#logChanges.length + writes.length;
+    if (count === 0 && isBatching === this.#wasBatching) return;
     this.#wasBatching = isBatching;
     const { member, send } = this.#options;
     send({
       member,
       atMs,
       connections,
-      writes: this.writes.take(),
+      writes,
       logChanges: this.#logChanges.splice(0),
       isBatching,
     });
