@@ -97,8 +97,6 @@ export function withDisasters(scenario: Scenario): Scenario {
     duringRepair: null,
     // The shell is outside the mount namespace of the small volume.
     usesShell: scenario.usesShell && !needsSmallVolume({ disasters }),
-    // The workload stores its history on that volume, and ends when it cannot.
-    hasWorkload: scenario.hasWorkload && !needsSmallVolume({ disasters }),
     crowd: random.chance(0.25) ? 300 : 0,
   };
 }

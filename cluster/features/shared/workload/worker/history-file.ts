@@ -1,6 +1,7 @@
 /** Streams the workload's operation history to a size-limited file. */
 import { closeSync, createReadStream, openSync, writeSync } from 'node:fs';
 import { createInterface } from 'node:readline';
+import { Readable } from 'node:stream';
 import type { HistoryEvent } from '#features/shared/checkers/history.ts';
 import {
   HistoryReader,
@@ -19,6 +20,8 @@ export class HistoryFile {
   readonly #descriptor: number;
   readonly #timer: NodeJS.Timeout;
   #lines: string[] = [];
+  /** What a full volume has refused. It stays in memory until there is space again. */
+  readonly #unwritten: Buffer[] = [];
   #bytes = 0;
   #events = 0;
 
@@ -58,7 +61,8 @@ export class HistoryFile {
     this.#flush();
     closeSync(this.#descriptor);
     const reader = new HistoryReader();
-    for await (const line of createInterface({ input: createReadStream(this.#file) })) reader.addLine(line);
+    const input = Readable.from(concatenate(createReadStream(this.#file), this.#unwritten));
+    for await (const line of createInterface({ input })) reader.addLine(line);
     return reader;
   }
 
@@ -69,7 +73,24 @@ export class HistoryFile {
   }
 
   #flush(): void {
-    if (this.#lines.length > 0) writeSync(this.#descriptor, this.#lines.join(''));
+    const unwritten = this.#unwritten;
+    if (this.#lines.length > 0) unwritten.push(Buffer.from(this.#lines.join('')));
     this.#lines = [];
+    try {
+      for (let first = unwritten[0]; first !== undefined; first = unwritten[0]) {
+        const rest = first.subarray(writeSync(this.#descriptor, first));
+        unwritten.splice(0, 1, ...(rest.length > 0 ? [rest] : []));
+      }
+    } catch (error) {
+      if (!isVolumeFull(error)) throw error;
+    }
   }
+}
+
+const isVolumeFull = (error: unknown): boolean =>
+  error instanceof Error && 'code' in error && (error.code === 'ENOSPC' || error.code === 'EDQUOT');
+
+async function* concatenate(stored: AsyncIterable<Buffer>, unwritten: readonly Buffer[]) {
+  yield* stored;
+  yield* unwritten;
 }
