@@ -24,5 +24,6 @@ export const lostWritesMessages = defineMessages('lostWrites', {
   stillServing: 'The ensemble is serving, so writes that follow this list can be lost too.',
   unknownOrigin: 'The file does not say which ensemble it comes from, so it may also lack earlier writes.',
   tooManyZnodes: 'The restore changes more znodes than its preview lists, and their writes are not counted.',
-  unobservedClients: 'Muster does not see the writes of clients that use the TLS ports of ZooKeeper.',
+  unobservedClients:
+    "ZooKeeper had sessions that Muster did not see, such as those of clients at a server's own port.",
 });

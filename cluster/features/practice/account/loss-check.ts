@@ -134,10 +134,9 @@ export class LossCheck {
   #doubtAbout({ zxid, origin }: KeptState, [last]: readonly HistoryGap[]): DisplayText | null {
     if (origin?.cluster === null) return lostWritesMessages.unknownOrigin;
     if (!this.#isCompleteAfter(last?.after ?? zxid)) return messages.recordIncomplete;
-    const { engine, members } = this.#source.view();
-    const hasUnobservedPort =
-      engine === 'zookeeper' && members.some(({ report }) => Boolean(report?.tlsPort));
-    return hasUnobservedPort ? lostWritesMessages.unobservedClients : null;
+    return this.#clients.unobserved.untilZxid > (last?.after ?? zxid)
+      ? lostWritesMessages.unobservedClients
+      : null;
   }
 
   #isCompleteAfter(zxid: number): boolean {

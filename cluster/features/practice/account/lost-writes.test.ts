@@ -45,6 +45,21 @@ describe('the list before a decision', () => {
     expect(preview(outage(prepare), { zxid: zxidOf(1) })).toBe('at least /2,/3');
   });
 
+  it.each([
+    [[1, 1, 1], ''],
+    [[1, 2, 1], ''],
+    [[2, 2, 2], 'at least '],
+    [[2, 2, 1], 'at least '],
+  ])('is a lower bound if a lasting session has bypassed the proxies: %j', (counts, expected) => {
+    const scene = new Scene('zookeeper').client(7, 1).write([{ session: 7, counter: 2, path: '/2' }]);
+    for (const sessions of counts) {
+      const report = { role: 'leader', term: 2, zxid: String(zxidOf(2)), sessions } as const;
+      scene.set([{ report }, follows, follows], 'healthy').run(1);
+    }
+    scene.set([down, down, down], 'noQuorum').event('memberKilled', 1);
+    expect(preview(scene, { zxid: zxidOf(1) })).toBe(`${expected}/2`);
+  });
+
   it('is a lower bound while clients can write, and has only the znodes that a partial restore changes', () => {
     const scene = outage().set([ledIn(2), follows, follows], 'healthy');
     const changed = { paths: new Set(['/1', '/3']), isComplete: true };

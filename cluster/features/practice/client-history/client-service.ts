@@ -19,6 +19,7 @@ import {
   SessionHistory,
 } from './session-history.ts';
 import { listByMember, listEnded } from './session-lists.ts';
+import { UnobservedSessions } from './unobserved-sessions.ts';
 
 /** An idle member reports more often than this. */
 const silentMs = 1_000;
@@ -34,6 +35,7 @@ export const isListed = ({ role }: ObservedSession): boolean => role !== 'consol
 export class ClientService {
   readonly writes = new AcknowledgedWrites();
   readonly lanes = new ClientLanes();
+  readonly unobserved = new UnobservedSessions();
   readonly sessions: SessionHistory;
   readonly recovery: ApplicationRecovery;
   /** When the latest recovery, rebuild or restore began. */
@@ -127,6 +129,7 @@ export class ClientService {
   /** Call after each change of the ensemble's view. The leader is asked only while a session is without service. */
   update(view: EnsembleView): void {
     this.#view = view;
+    this.unobserved.update(view, this.sessions.liveCount);
     this.recovery.update(view);
     this.lanes.locks.flush();
     const { leader, members } = view;

@@ -81,6 +81,10 @@ export class SessionHistory {
     return [...this.#live.values()];
   }
 
+  get liveCount(): number {
+    return this.#live.size;
+  }
+
   /** The recently ended sessions, the latest first. */
   ended(nowMs: number): readonly ObservedSession[] {
     const endOf = ({ end }: ObservedSession) => end?.atMs ?? 0;
