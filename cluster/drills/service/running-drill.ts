@@ -326,7 +326,7 @@ export class RunningDrill {
 
   dispatch(input: RunInput): void {
     for (const effect of this.#run.step(input)) this.#applyEffect(effect);
-    if (this.#instance !== null) this.#instance.supervisor.accounts.withheldAnswer = this.#openAnswer();
+    if (this.#instance !== null) this.#instance.supervisor.accounts.lanes.withheldAnswer = this.#openAnswer();
     for (const listener of this.#listeners) listener();
   }
 
@@ -464,8 +464,8 @@ export class RunningDrill {
     if (this.#instance === null) return undefined;
     const { accounts } = this.#instance.supervisor;
     const range = { failure: null, fromMs: this.#startedWallMs, toMs: null, clients: 2 };
-    accounts.withheldAnswer = [];
-    const [all, visible] = [accounts.readAllLanes(range), accounts.readLanes(range)];
+    accounts.lanes.withheldAnswer = [];
+    const [all, visible] = [accounts.lanes.readAll(range), accounts.lanes.read(range)];
     return all.ok ? { ...all.value, observed: visible.ok ? visible.value.observed : undefined } : undefined;
   }
 

@@ -4,23 +4,20 @@
  */
 
 import type { CommandInput } from '#api/commands.ts';
-import { unassistedEnsemble } from '#api/drills/unassisted.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { ApiError } from '#api/errors.ts';
-import type { FaultKind, FaultRecord } from '#api/faults/faults.ts';
+import type { FaultRecord } from '#api/faults/faults.ts';
 import { findingImpact } from '#api/findings/findings.ts';
 import type { HealthReason } from '#api/findings/health.ts';
 import type { FailureAccount, RecordedFailure } from '#api/history/accounts.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import { epochOf } from '#api/history/log-ranges.ts';
-import type { LaneMark, Lanes, TimeRange } from '#api/history/timeline.ts';
 import type { LostWrites } from '#api/recovery/lost-writes.ts';
 import type { PermittedRollback } from '#api/workload/workload.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { RecordedStep } from '#engine/observation/observed-step.ts';
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';
 import type { Operation } from '#features/shared/timeline/ensemble-timeline.ts';
-import { readObservedLanes } from '#features/shared/timeline/observed-failure.ts';
 import { termText } from '#i18n/message.ts';
 import { accountErrors } from '#i18n/messages/account.en.ts';
 import { accountCausesMessages as messages } from '#i18n/messages/account-causes.en.ts';
@@ -30,7 +27,7 @@ import { highestZxid } from '../client-history/acknowledged-writes.ts';
 import type { ClientService } from '../client-history/client-service.ts';
 import type { LossRecord } from '../client-history/histories.ts';
 import type { FaultEnding } from '../faults/fault-lifecycle.ts';
-import { LocalTimeline } from '../timeline/local-timeline.ts';
+import { AccountLanes } from './account-lanes.ts';
 import type { AccountSource } from './account-source.ts';
 import {
   type Cause,
@@ -46,21 +43,17 @@ import {
   reportedCause,
 } from './causes.ts';
 import { Comparisons } from './comparisons.ts';
-import { buildDiagram, markOfCause, stepEvent } from './diagram.ts';
-import { settledSinceMs, withoutAnswer } from './drill-lanes.ts';
+import { markOfCause } from './diagram.ts';
 import { Effects } from './effects.ts';
 import { exitTime } from './exit-time.ts';
 import { Failure } from './failure.ts';
+import { earlyStepsMs, readDiagram } from './read-diagram.ts';
 import { changeRepair, faultRepair, operationRepair, RepairActors } from './repairs.ts';
-import { readVotes } from './zookeeper-votes.ts';
 
 const failuresKept = 10;
 /** Older failures are kept while they have a loss that is not dismissed. */
 const failuresWithLossKept = 100;
 const clientsListedMax = 20;
-const olderMarksMax = 2_000;
-/** The members can react to a cause this long before the supervisor learns of it. */
-const earlyStepsMs = 500;
 const unassignedStepsMax = 200;
 /** Reports that were on their way can arrive for this long after a pause. */
 const lateReportMs = 1_500;
@@ -75,16 +68,8 @@ const operationEvents: Partial<Record<EnsembleEvent['kind'], Operation | null>> 
   rebuildFailed: null,
 };
 
-/** A member with one of these faults is impaired, even if the traffic is too light to raise a health finding. */
-const slowingFaults: readonly FaultKind[] = [
-  'slowDisk',
-  'starve',
-  'delayLinks',
-  'unreliableLinks',
-  'throttleLinks',
-];
-
 export class AccountService {
+  readonly lanes: AccountLanes;
   readonly #source: AccountSource;
   #failures: Failure[] = [];
   #lastId = 0;
@@ -103,23 +88,13 @@ export class AccountService {
   readonly #suspended = new Map<number, number>();
   readonly #actors: RepairActors;
   readonly #comparisons = new Comparisons();
-  #local: LocalTimeline;
-  /** The lanes that the operator of a drill may see. They know nothing that would reveal the fault. */
-  #visible: LocalTimeline | null = null;
-  /** The preparation of a drill has ended. Its restarts and elections were no failure. */
-  #isPrepared = false;
-  /** The members that answer a drill's open question. */
-  withheldAnswer: readonly number[] = [];
-  /** The marks of the failures that are no longer kept. */
-  #olderMarks: readonly LaneMark[] = [];
   #effects: Effects;
 
   constructor(source: AccountSource) {
     this.#source = source;
     this.#actors = new RepairActors(source);
-    this.#local = this.#createLanes();
+    this.lanes = new AccountLanes(source, () => ({ failures: this.#failures, effects: this.#effects }));
     this.#effects = this.#createEffects();
-    this.#forget();
   }
 
   list(): readonly FailureAccount[] {
@@ -144,47 +119,6 @@ export class AccountService {
     return ok(chosen.map((failure) => this.#explain(failure, count)));
   }
 
-  readLanes(input: CommandInput<'lanes.read'>): Result<Lanes, ApiError> {
-    if (this.#visible === null) return this.readAllLanes(input);
-    if (input.failure !== null) return fail(accountErrors.withheld());
-    const nowMs = this.#source.nowMs();
-    const { lanes } = this.#visible;
-    const { engine } = this.#source.view();
-    if (!this.#isPrepared) {
-      const read = (range: TimeRange) => lanes.read(range, nowMs, { engine, marks: [] });
-      const range = lanes.rangeOf(input, nowMs);
-      return ok(read({ ...range, fromMs: settledSinceMs(read(range)) }));
-    }
-    const observed = readObservedLanes(lanes, input, {
-      engine,
-      nowMs,
-      // A drill has one incident.
-      quietMsMin: Number.POSITIVE_INFINITY,
-      hasReports: true,
-      readClients: (range) =>
-        this.clients.lanes.read(range, { count: input.clients, ensemble: lanes, hidesLoads: true }),
-    });
-    return ok(withoutAnswer(observed, this.withheldAnswer));
-  }
-
-  /** Withholds nothing, so a drill uses it only for its debrief. */
-  readAllLanes(input: CommandInput<'lanes.read'>): Result<Lanes, ApiError> {
-    const nowMs = this.#source.nowMs();
-    const failure = this.#failures.find(({ id }) => id === input.failure);
-    if (input.failure !== null && failure === undefined)
-      return fail(accountErrors.unknownFailure({ id: input.failure }));
-    const { lanes } = this.#local;
-    const range = lanes.rangeOf(input, nowMs, failure && this.#effects.rangeOf(failure));
-    const marks = [...this.#olderMarks, ...this.#failures.flatMap(({ laneMarks }) => laneMarks)];
-    return ok(
-      lanes.read(range, nowMs, {
-        engine: this.#source.view().engine,
-        marks,
-        readClients: () => this.clients.lanes.read(range, { count: input.clients, ensemble: lanes }),
-      }),
-    );
-  }
-
   #explain(failure: Failure, count: number): FailureAccount {
     return this.#effects.explain(failure, {
       count,
@@ -202,21 +136,9 @@ export class AccountService {
   async show(id: number): Promise<Result<RecordedFailure | null, ApiError>> {
     const failure = this.#failures.find((candidate) => candidate.id === id);
     if (failure === undefined) return ok(null);
-    const { engine } = this.#source.view();
-    const { steps, marks, clockOffsetMs, leaderBefore, downBefore } = failure;
-    const range = { fromMs: failure.atMs - earlyStepsMs, toMs: failure.endedAtMs ?? this.#source.nowMs() };
-    const recorded =
-      engine === 'zookeeper'
-        ? await readVotes(this.#source.readLogs, range)
-        : ok({
-            omitted: steps.omitted,
-            events: steps.events.map((step) => stepEvent(engine, step, clockOffsetMs)),
-          });
-    if (!recorded.ok) return recorded;
-    const { events, omitted } = recorded.value;
-    const members = [...failure.members].toSorted((a, b) => a - b);
-    const diagram = buildDiagram({ members, leaderBefore, downBefore, marks: marks.events, events, omitted });
-    return ok({ ...this.#explain(failure, clientsListedMax), diagram });
+    const read = await readDiagram(this.#source, failure);
+    if (!read.ok) return read;
+    return ok({ ...this.#explain(failure, clientsListedMax), diagram: read.value });
   }
 
   /** Every failure whose logs can be read, with its diagram. */
@@ -227,14 +149,9 @@ export class AccountService {
 
   /** Forgets the failures so far, such as those with which a drill is prepared. */
   clear(): void {
-    this.#forget();
-    this.#isPrepared = true;
-  }
-
-  #forget(): void {
     this.#failures = [];
-    this.#olderMarks = [];
-    if (this.#source.isDrill) this.#visible = new LocalTimeline(() => false);
+    this.lanes.forgetFailures();
+    this.lanes.isPrepared = true;
   }
 
   /** Forgets an ensemble that has been replaced. The start of the new one is no failure. */
@@ -244,14 +161,14 @@ export class AccountService {
     this.#hasBeenHealthy = false;
     this.#lastingFaults.clear();
     this.#suspended.clear();
-    this.#local = this.#createLanes();
+    this.lanes.reset();
     this.#effects = this.#createEffects();
   }
 
   addTraffic(report: TrafficReport): void {
     if (report.writes.length > 0) {
       const term = epochOf(highestZxid([report]));
-      for (const local of [this.#local, this.#visible]) local?.acknowledge(report, term);
+      for (const local of this.lanes.timelines) local.acknowledge(report, term);
     }
     this.#effects.addTraffic(report);
   }
@@ -284,7 +201,7 @@ export class AccountService {
 
   /** Null ends the operation. */
   #setOperation(kind: Operation | null, atMs: number): void {
-    for (const local of [this.#local, this.#visible]) local?.lanes.operations.set(atMs, kind && { kind });
+    for (const local of this.lanes.timelines) local.lanes.operations.set(atMs, kind && { kind });
     this.#effects.isRecovering = kind !== null;
     if (kind === null) return;
     this.clients.replacedAtMs = atMs;
@@ -371,12 +288,12 @@ export class AccountService {
       ...(this.open?.steps.events ?? this.#unassignedSteps).map((step) => step.monotonicMs + clockOffsetMs),
       ...(this.open?.elections.events ?? []).map((election) => election.atMs),
     ]);
-    for (const local of [this.#local, this.#visible]) local?.exited(member.id, atMs, nowMs);
+    for (const local of this.lanes.timelines) local.exited(member.id, atMs, nowMs);
     return { ...event, atMs };
   }
 
   #addElection(member: number, term: number, reportedAtMs: number): void {
-    const atMs = this.#local.electedAtMs(term, reportedAtMs);
+    const atMs = this.lanes.local.electedAtMs(term, reportedAtMs);
     const text = this.open?.outcome.elected(
       { id: member, term },
       { atMs, engine: this.#source.view().engine },
@@ -423,7 +340,7 @@ export class AccountService {
   update(): void {
     const view = this.#source.view();
     const nowMs = this.#source.nowMs();
-    this.#observe(view);
+    this.lanes.observe(view);
     this.#addOutsideResumptions(view);
     const { level, reasons } = view.health;
     // An alert is raised only after a delay, in which the member may already have been replaced.
@@ -443,13 +360,6 @@ export class AccountService {
     else this.#comparisons.add(open, view.autopilot);
   }
 
-  #observe(view: EnsembleView): void {
-    const nowMs = this.#source.nowMs();
-    // The clients notice a stop, whatever its reason.
-    const writes = this.#local.update(view, nowMs);
-    this.#visible?.update(unassistedEnsemble(view), nowMs, writes);
-  }
-
   /** SIGCONT from outside causes no event either. The member reports again. */
   #addOutsideResumptions({ members }: EnsembleView): void {
     for (const { id: member, process, reportedAtMs: atMs } of members) {
@@ -466,16 +376,6 @@ export class AccountService {
     return latest?.endedAtMs === null ? latest : null;
   }
 
-  #createLanes(): LocalTimeline {
-    const isSlowed = (member: number) =>
-      this.#source
-        .activeFaults()
-        .some(
-          ({ request, members }) => slowingFaults.includes(request.fault.kind) && members.includes(member),
-        );
-    return new LocalTimeline(this.#source.isSuspended, isSlowed);
-  }
-
   #createEffects(): Effects {
     return new Effects(this.#source, {
       all: () => this.#failures,
@@ -490,7 +390,7 @@ export class AccountService {
     if (
       (kind === 'leaderLost' || kind === 'leaderElected') &&
       this.#leader !== null &&
-      !this.#local.isStarting
+      !this.lanes.local.isStarting
     )
       this.#addUnexplained({ kind: 'unknown', atMs, members: [this.#leader], text: messages.leaderReplaced });
     const isAlert = finding !== undefined && kind === 'alertRaised' && findingImpact(finding) === 'members';
@@ -516,7 +416,7 @@ export class AccountService {
       if (process.kind !== 'up' || reportedAtMs === null || !this.#source.isSuspended(process.pid)) continue;
       this.#suspended.set(id, reportedAtMs);
       this.#addCause(pauseCause([id], reportedAtMs, messages.suspended));
-      this.#local.suspended(id, reportedAtMs, this.#source.nowMs());
+      this.lanes.local.suspended(id, reportedAtMs, this.#source.nowMs());
     }
   }
 
@@ -533,8 +433,8 @@ export class AccountService {
 
   #record(cause: Cause): Failure {
     const view = this.#source.view();
-    this.#local.endStart();
-    this.#observe(view);
+    this.lanes.local.endStart();
+    this.lanes.observe(view);
     const failure = this.open ?? this.#begin(cause);
     failure.addCause(cause, this.#source.nowMs());
     failure.update(view, this.#source.nowMs());
@@ -553,7 +453,10 @@ export class AccountService {
     const { open } = this;
     if (open === null) return;
     // A start is reported when the member is ready, which can be seconds after it was requested.
-    const spans = this.#local.lanes.memberSpans(event.member ?? 0, { fromMs: open.atMs, toMs: event.atMs });
+    const spans = this.lanes.local.lanes.memberSpans(event.member ?? 0, {
+      fromMs: open.atMs,
+      toMs: event.atMs,
+    });
     const launch = kind === 'start' ? spans.slice(-2).find(({ state }) => state === 'starting') : undefined;
     const repair = this.#actors.repairOf({ ...event, atMs: launch?.fromMs ?? event.atMs });
     const { change } = this.#source.view();
@@ -568,7 +471,14 @@ export class AccountService {
     const clockOffsetMs = this.#source.nowMs() - this.#source.monotonicMs();
     const { identify } = this.clients.sessions;
     const failure = new Failure(
-      { id: this.#lastId, leaderBefore: this.#leader, clockOffsetMs, cause, identify, lanes: this.#local },
+      {
+        id: this.#lastId,
+        leaderBefore: this.#leader,
+        clockOffsetMs,
+        cause,
+        identify,
+        lanes: this.lanes.local,
+      },
       this.#source.view(),
     );
     for (const step of this.#unassignedSteps.splice(0))
@@ -586,8 +496,7 @@ export class AccountService {
         1,
       );
     this.#failures = [...older, ...all.slice(-failuresKept)];
-    const dropped = all.filter((it) => !this.#failures.includes(it)).flatMap(({ laneMarks }) => laneMarks);
-    this.#olderMarks = [...this.#olderMarks, ...dropped].slice(-olderMarksMax);
+    this.lanes.keepMarksOf(all.filter((it) => !this.#failures.includes(it)));
     return failure;
   }
 }

@@ -24,7 +24,7 @@ export function accountHandlers(
       live === null ? fail(accountErrors.withheld()) : ok(live.clients.check(path)),
     'account.dismiss': async ({ id }) => live?.dismiss(id) ?? fail(accountErrors.withheld()),
     'account.lostWrites': async ({ id }) => live?.lostWrites(id) ?? fail(accountErrors.withheld()),
-    'lanes.read': async (input) => accounts.readLanes(input),
+    'lanes.read': async (input) => accounts.lanes.read(input),
     'log.acknowledgement': async ({ zxid }) => ok(live?.clients.writes.find(Number(zxid)) ?? null),
     'session.byMember': async () => ok(live?.clients.byMember() ?? []),
     'session.ended': async ({ count }) => ok(live?.clients.ended(count) ?? { total: 0, sessions: [] }),

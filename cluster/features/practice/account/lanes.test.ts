@@ -219,8 +219,8 @@ describe('the lanes of the members and the writes', () => {
     );
     scene.view = { ...scene.view, members };
     const accountWith = (answer: readonly number[]) => {
-      scene.run(1).service.withheldAnswer = answer;
-      const read = scene.service.readLanes({ failure: null, fromMs: null, toMs: null, clients: 0 });
+      scene.run(1).service.lanes.withheldAnswer = answer;
+      const read = scene.service.lanes.read({ failure: null, fromMs: null, toMs: null, clients: 0 });
       return JSON.stringify(read.ok && [read.value.observed, read.value.marks.map(({ text }) => text)]);
     };
     expect(accountWith([3])).not.toMatch(/member 3/i);
@@ -287,7 +287,7 @@ describe('the lanes of the clients', () => {
       .client(1, 1, { waited: { fromMs: scene.nowMs - 900, toMs: scene.nowMs, isUpperBound: false } })
       .run(1);
     scene.client(1, 1, { closedAtMs: scene.nowMs }).run(1).client(1, 2, { openedAtMs: scene.nowMs }).run(1);
-    const read = scene.service.readLanes({ failure: null, fromMs: null, toMs: null, clients: 4 });
+    const read = scene.service.lanes.read({ failure: null, fromMs: null, toMs: null, clients: 4 });
     const waits = read.ok ? read.value.clients[0]?.spans.filter(({ state }) => state === 'waiting') : [];
     expect(waits?.map(({ isSlow }) => isSlow)).toEqual([true, undefined]);
   });

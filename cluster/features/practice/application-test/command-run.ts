@@ -218,7 +218,7 @@ export class CommandRun implements TestedApplication {
       if (session !== undefined) session.name = messages.instance({ instance });
     }
     const range = { failure: null, fromMs: record.startedAtMs, toMs: Date.now(), clients: clientLanes };
-    const read = ensemble.accounts.readLanes(range);
+    const read = ensemble.accounts.lanes.read(range);
     if (!read.ok) return null;
     // The account takes the end of a fault for an operator's repair, and does not know the cause of a lost reply.
     const marks = read.value.marks.map((mark) =>

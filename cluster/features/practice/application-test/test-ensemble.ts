@@ -12,7 +12,7 @@ import type { FaultService } from '../faults/fault-service.ts';
 
 export interface TestEnsemble {
   readonly faults: Pick<FaultService, 'inject' | 'heal' | 'open' | 'findClients' | 'setApplicationFaults'>;
-  readonly accounts: Pick<AccountService, 'clients' | 'readLanes'>;
+  readonly accounts: Pick<AccountService, 'clients' | 'lanes'>;
   readonly query: SessionSource['query'];
   view(): EnsembleView;
   onTraffic(listener: (report: TrafficReport) => void): Stop;

@@ -251,7 +251,7 @@ export class Scene {
 
   /** The times are relative to the start of the scene. */
   lanes(input: Partial<CommandInput<'lanes.read'>> = {}) {
-    const read = this.service.readLanes({ failure: null, fromMs: null, toMs: null, clients: 4, ...input });
+    const read = this.service.lanes.read({ failure: null, fromMs: null, toMs: null, clients: 4, ...input });
     if (!read.ok) throw new Error(String(read.error.what));
     const { writes, members, clients, marks } = lanes.parse(read.value);
     const line = <Span extends TimeRange>(
