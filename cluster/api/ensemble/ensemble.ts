@@ -18,7 +18,7 @@ export type MemberRole = z.infer<typeof memberRole>;
 /** The state of a member's OS process. A member that is `up` is not necessarily healthy. */
 export const processState = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('stopped') }),
-  z.object({ kind: z.literal('starting'), pid: z.number() }),
+  z.object({ kind: z.literal('starting'), pid: z.number(), sinceMs: z.number().optional() }),
   z.object({ kind: z.literal('up'), pid: z.number() }),
   /** Suspended with SIGSTOP. */
   z.object({ kind: z.literal('paused'), pid: z.number() }),

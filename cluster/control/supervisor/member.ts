@@ -205,6 +205,7 @@ export class Member {
     try {
       const refusal = this.#host.refusal();
       if (refusal !== null) return this.#failStart(refusal);
+      const sinceMs = Date.now();
       const launched = await spawnMemberProcess(this.#host.launcher, this, this.#listener());
       if (!launched.ok) return this.#failStart(spawnFailed(launched.error));
       const child = launched.value;
@@ -212,7 +213,7 @@ export class Member {
       this.launches += 1;
       this.#earlierReport = this.#report;
       this.#report = null;
-      this.#setState({ kind: 'starting', pid: child.pid });
+      this.#setState({ kind: 'starting', pid: child.pid, sinceMs });
       this.#configure(child);
       return ok(child);
     } catch (failure) {

@@ -72,6 +72,27 @@ describe('the lanes of the members and the writes', () => {
     expect(scene.lanes().marks).toContain('805 Member 2 elected');
   });
 
+  it('end a stop with the first write of a leader whose follower reports later', () => {
+    const scene = healthy().run(1).set([down, electing, electing], 'noQuorum').event('memberKilled', 1);
+    scene
+      .wait(500)
+      .set([down, ledIn(3), electing], 'noQuorum')
+      .service.update();
+    scene.wait(100).write(write, { term: 3, member: 2 }).wait(200);
+    scene.set([down, ledIn(3), following(2, 3)], 'degraded').event('leaderElected', 2, { term: 3 });
+    expect(scene.account?.summary.writesStopped.durationMs).toBe(600);
+  });
+
+  it('date a start by its launch', () => {
+    const scene = healthy()
+      .set([ledIn(2), following(1, 2), down], 'degraded')
+      .event('memberKilled', 3)
+      .wait(1_000);
+    const starting = { process: { kind: 'starting', pid: 3, sinceMs: scene.nowMs - 700 } } as const;
+    scene.set([ledIn(2), following(1, 2), starting], 'degraded').service.update();
+    expect(scene.wait(100).lanes().members[2]).toBe('0 down, 300 starting');
+  });
+
   it('do not resume a stop for late reports while the new leader acknowledges writes', () => {
     const scene = healthy().run(1).set([down, electing, electing], 'noQuorum').event('memberKilled', 1);
     scene

@@ -45,11 +45,13 @@ export class LocalTimeline {
   #firstWrites = { term: 0, byMember: new Map<number, number>() };
   /** The latest term in which each member has reported a role. */
   readonly #reportedTerms = new Map<number, number>();
+  /** A member has failed since the highest term was first reported. */
+  #hasFailedInTerm = false;
   /** It has neither served nor failed yet. */
   #isStarting = true;
   #leader: number | null = null;
   /** The members that are away or cut off, and since when that has not changed. */
-  #obstacles = { key: '', sinceMs: 0 };
+  #obstacles = { ids: [] as readonly number[], sinceMs: 0 };
   /** The latest write of a new leader that the members have not confirmed yet. */
   #provenAtMs: number | null = null;
 
@@ -82,8 +84,9 @@ export class LocalTimeline {
     if (this.#provenAtMs !== null && term === this.#firstWrites.term) this.#provenAtMs = atMs;
     if (term > this.#firstWrites.term) {
       this.#firstWrites = { term, byMember: new Map() };
-      const isUnreported = term > Math.max(0, ...this.#reportedTerms.values());
-      if (isUnreported && this.lanes.writes.latest === 'stopped' && atMs > this.#obstacles.sinceMs) {
+      const reported = Math.max(0, ...this.#reportedTerms.values());
+      const isCurrent = term > reported || (term === reported && !this.#hasFailedInTerm);
+      if (isCurrent && this.lanes.writes.latest === 'stopped' && atMs > this.#obstacles.sinceMs) {
         this.#provenAtMs = atMs;
         this.lanes.writes.set(atMs, 'available');
       }
@@ -182,11 +185,12 @@ export class LocalTimeline {
     members: Observation['members'],
     { atMs, reported }: { readonly atMs: number; readonly reported: Availability },
   ): boolean {
-    const key = [...members]
-      .flatMap(([id, { value }]) => (absent.has(value.state) || value.condition === 'cutOff' ? id : []))
-      .join();
-    if (key !== this.#obstacles.key) {
-      this.#obstacles = { key, sinceMs: atMs };
+    const ids = [...members].flatMap(([id, { value }]) =>
+      absent.has(value.state) || value.condition === 'cutOff' ? id : [],
+    );
+    if (ids.join() !== this.#obstacles.ids.join()) {
+      this.#hasFailedInTerm ||= ids.some((id) => !this.#obstacles.ids.includes(id));
+      this.#obstacles = { ids, sinceMs: atMs };
       this.#provenAtMs = null;
     }
     if (reported === 'available' || atMs - (this.#provenAtMs ?? atMs) > provenMsMax) this.#provenAtMs = null;
@@ -203,8 +207,10 @@ export class LocalTimeline {
     }
     if (!('pid' in process)) return now({ ...unknownMember, state: 'down' });
     if (process.kind === 'paused') return now({ ...unknownMember, state: 'paused' });
-    if (process.kind === 'starting' || reportedAtMs === null)
-      return now({ ...unknownMember, state: 'starting' });
+    if (process.kind === 'starting' || reportedAtMs === null) {
+      const launchedAtMs = process.kind === 'starting' && before?.state === 'down' ? process.sinceMs : atMs;
+      return { value: { ...unknownMember, state: 'starting' as const }, sinceMs: launchedAtMs ?? atMs };
+    }
     const isSilent = atMs - reportedAtMs > reportAgeMaxMs;
     // The others replace a suspended leader before it counts as silent. The check may start a process.
     const isReplaced = member.report?.role === 'leader' && (view.leader !== id || !isEnsembleServing(view));
@@ -224,6 +230,7 @@ export class LocalTimeline {
       return { value: { state: 'electing' as const, term: null, condition }, sinceMs: atMs };
     const isNew =
       role.term === this.#firstWrites.term && role.term > (this.#reportedTerms.get(id) ?? role.term);
+    if (role.term > Math.max(0, ...this.#reportedTerms.values())) this.#hasFailedInTerm = false;
     this.#reportedTerms.set(id, role.term);
     const provenMs =
       role.state === 'leader' ? this.electedAtMs(role.term, atMs) : this.#firstWrites.byMember.get(id);
