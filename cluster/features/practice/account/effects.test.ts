@@ -18,6 +18,19 @@ const writesUpTo = (count: number) =>
   Array.from({ length: count }, (_, i) => ({ session: 1, counter: i + 1, path: `/app/${i}` }));
 
 describe('the account of the clients', () => {
+  it.each([
+    [100, 2],
+    [900, 1],
+  ])('counts a connection that is lost %d ms after a late return as %d reconnections', async (ms, count) => {
+    const scene = new Scene().client(1, 1).killLeader();
+    await restartLeader(scene);
+    const openedAtMs = scene.account?.endedAtMs ?? 0;
+    const second = { address: 'second', openedAtMs };
+    scene.client(1, 2, second).client(1, 2, { ...second, closedAtMs: openedAtMs + ms });
+    scene.client(1, 2, { address: 'third', openedAtMs: openedAtMs + ms + 100 });
+    expect(scene.account?.clients.map(({ reconnections }) => reconnections)).toEqual([count]);
+  });
+
   it("gives the move and the wait of a client, and leaves out an idle one and the console's", async () => {
     const scene = new Scene().client(1, 1).client(2, 3).client(3, 1, { role: 'console' }).killLeader();
     expect(String(scene.account?.summary.clients)).toContain('1 client is without service');

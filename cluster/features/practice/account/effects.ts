@@ -31,6 +31,8 @@ import { closeStoppedApplications } from './stopped-applications.ts';
 const earlyDisconnectMs = 1_500;
 /** A client with a new session needs some time to create its znodes again. */
 const setUpMs = 2_000;
+/** A connection that is lost sooner than this has not ended its client's interruption. */
+const returnMs = 500;
 const unassignedMax = 10_000;
 
 interface FailureList {
@@ -272,10 +274,18 @@ export class Effects {
   }
 
   #addInterruption(interruption: Interruption): void {
-    const failure = this.#failureOf(interruption);
+    const failure = this.#failureOf(interruption) ?? this.#failureOfReturn(interruption);
     if (failure !== null) failure.clients.add(interruption);
     else if (this.#unassigned.push(interruption) > unassignedMax)
       this.#unassigned.splice(0, unassignedMax / 2);
+  }
+
+  /** A server that has just begun to serve can drop a returning client again, although the ensemble is healthy. */
+  #failureOfReturn({ session, fromMs, move }: Interruption): Failure | null {
+    const latest = this.#failures.all().at(-1);
+    const { openedAtMs } = session.connection;
+    if (latest === undefined || move === null || fromMs - openedAtMs > returnMs) return null;
+    return openedAtMs > latest.atMs && openedAtMs < (latest.endedAtMs ?? 0) + returnMs ? latest : null;
   }
 
   #addExpiries(sessions: readonly ObservedSession[]): void {
