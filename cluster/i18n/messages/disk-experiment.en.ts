@@ -5,7 +5,7 @@ import { defineMessages } from '../message.ts';
 export const diskExperimentMessages = defineMessages('diskExperiment', {
   preparing: 'A shop is storing its orders. The disks are about to be lost.',
   undecided:
-    'Which copy of the data to continue from. The latest orders were only on the lost disks, so every choice gives up writes that the shop was told were stored.',
+    'Which copy of the data to continue from. The surviving member had stopped before an example shop stored its latest orders. They were only on the lost disks, so every choice gives up acknowledged writes.',
   decided:
     'A person had to choose which copy of the data to continue from. {loss} They were newer than that copy.',
   disksReturned:

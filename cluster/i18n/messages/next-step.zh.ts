@@ -77,7 +77,7 @@ export const nextStep: Translation<typeof nextStepMessages> & ErrorTranslation<t
   rebuild: '从最新备份重建',
   rebuildWhy: '没有可读的数据目录，因此备份是数据的唯一副本。',
   rebuildNewerWhy: '仍有数据的成员太少，无法构成法定人数，而备份比它们的数据更新。',
-  rebuildOlderWhy: '备份中的写入，剩余的数据都有。只有在不信任剩余数据时才选择它。',
+  rebuildOlderWhy: '剩余的数据已包含备份中的全部写入。只有在不信任剩余数据时才选择它。',
   rebuildKeeps: '每个成员都将得到备份中的 {znodes} 个 znode，所有会话都会过期。旧文件将被归档。',
 
   freeSpace: '释放磁盘空间',

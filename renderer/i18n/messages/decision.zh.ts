@@ -42,12 +42,12 @@ export const zh = {
   'lostWrites.more': '另有 {count} 个操作',
   'lostWrites.onZooKeeper': '在 Apache ZooKeeper 上的相同步骤',
   'lostWrites.step.stop':
-    '停止所有服务器，换了新磁盘的服务器要保持停止。否则多数空服务器会选出一个没有数据的领导者。',
+    '停止所有服务器，换了新磁盘的服务器要保持停止。否则没有数据的服务器一旦占多数，就会选出一个没有数据的领导者。',
   'lostWrites.step.compare':
     '为每个剩余的数据目录保存一份副本。把它们最后的 zxid 与最新备份的 zxid 比较，然后做出选择。',
   'lostWrites.step.install':
     '把选定的快照和日志作为每台服务器唯一的 `version-2` 文件夹。每台服务器保留自己的 `myid`。',
-  'lostWrites.step.start': '启动服务器，并重启客户端：服务器会拒绝见过更晚 zxid 的客户端。',
+  'lostWrites.step.start': '启动服务器，并重启客户端：如果客户端记录的 zxid 比服务器的大，服务器会拒绝它。',
   'lostWrites.step.ask': '向各应用核实此后写入了什么。ZooKeeper 不保存这样的列表。',
   'lostWrites.withMuster': 'Muster 可以为你自己的服务器规划这些步骤，并在每一步之前询问：',
 } as const satisfies Translation<typeof en>;
