@@ -40,6 +40,8 @@ export interface ObserverHost {
   acknowledged(epoch: number): void;
   /** Something has happened that must not be lost if the process is killed. */
   reportSoon(): void;
+  /** It must not be lost under a heavy load either. */
+  reportNow(): void;
 }
 
 /** Lets a test or a fault see each reply before the client does. */
@@ -299,7 +301,10 @@ export class ConnectionObserver {
         timeoutMs,
       },
     };
-    if (!isUnconfirmed) this.#changed();
+    if (isUnconfirmed) return;
+    this.#changed();
+    // Many clients return together, and an account counts each.
+    if (client.sessionId !== null) this.#host.reportNow();
   }
 
   #isWithheld(

@@ -228,6 +228,21 @@ it('reports the first write of an epoch, and the first after a pause, at once wh
   expect([...beforePause, await isPrompt(2)]).toEqual([true, false, true, false, true]);
 });
 
+it('reports a reconnection at once while it batches', async () => {
+  const { traffic, reports } = connect();
+  for (let count = 0; count < 100; count += 1) traffic.reportSoon();
+  await Promise.resolve();
+  const session = { id: Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 8), password: new Uint8Array(16) };
+  const resumed = traffic.observe('resumed');
+  resumed.fromClient(encodeConnectRequest({ lastZxidSeen: zxid(0), timeoutMs: 4_000, session }));
+  const { password } = session;
+  resumed.toClient(
+    encodeConnectResponse({ timeoutMs: 4_000, sessionId: sessionId(8), password, readOnly: false }),
+  );
+  await Promise.resolve();
+  expect(reports.at(-1)).toMatchObject({ isBatching: true, connections: [{ session: '8' }] });
+});
+
 it('survives any request that the server acknowledges', () => {
   fc.assert(
     fc.property(fc.integer({ min: -11, max: 107 }), fc.uint8Array({ maxLength: 40 }), (opcode, body) => {

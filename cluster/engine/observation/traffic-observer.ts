@@ -89,15 +89,15 @@ export class TrafficObserver implements ObserverHost {
     this.#hasWritten = true;
     if (epoch === this.#epoch) return;
     this.#epoch = epoch;
-    this.#schedule();
+    this.reportNow();
   }
 
   reportSoon(): void {
     this.#changes += 1;
-    if (!this.#isBatching) this.#schedule();
+    if (!this.#isBatching) this.reportNow();
   }
 
-  #schedule(): void {
+  reportNow(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
     // A member writes to its sockets at the end of the event loop turn, which is later than this.
