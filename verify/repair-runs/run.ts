@@ -402,7 +402,10 @@ async function checkAccounts(
     hasCrowd: run.scenario.crowd > 0,
     hasWrongClock: hasFault('skewClock'),
   });
-  writeFileSync(join(run.folder, 'evidence.json'), JSON.stringify({ failures, record, lanes }));
+  writeFileSync(
+    join(run.folder, 'evidence.json'),
+    JSON.stringify({ failures, record, crowd: facts.crowdRecord, lanes }),
+  );
   for (const failure of failures) {
     const { headline, service, clients } = failure.account.summary;
     run.log(`${openingText(failure)} | ${headline} ${service} ${clients}`);

@@ -75,7 +75,7 @@ type Phase =
   /** No byte has arrived, and then no complete connect request. */
   | { readonly kind: 'new' | 'framed'; readonly client: null }
   | { readonly kind: 'connecting'; readonly client: Client }
-  /** The client may have given up a slow handshake, so that connection is `open` only once the client uses it. */
+  /** The client may have given up a slow handshake, so that connection is `open` only once it is used or has lasted. */
   | { readonly kind: 'unconfirmed' | 'open'; readonly client: Session }
   | { readonly kind: 'closed'; readonly client: Session; readonly atMs: number; readonly heardAtMs: number }
   /** A four-letter word, TLS, a refused or read-only session, or a connection that ended before it was `open`. */
@@ -95,6 +95,8 @@ const nothingUnreported = (): Unreported => ({ hasChanged: false, writes: 0, los
 
 /** A client waits for each server for an equal share of its session timeout, which can be 4 s for seven members. */
 const slowHandshakeMs = 500;
+/** The close of a connection that its client has given up is read within this time after the handshake. */
+const confirmationMs = 1_000;
 const requestBytesMax = 16 * 1024 * 1024;
 const replyBytesMax = 1024 * 1024;
 const tracedPerReportMax = 50_000;
@@ -139,8 +141,9 @@ export class ConnectionObserver {
     return this.#phase.client?.role === 'application';
   }
 
-  get hasPendingRequests(): boolean {
-    return this.#pending.oldest !== null && this.#isFollowed;
+  /** Time alone can give it something to report. */
+  get isAwaiting(): boolean {
+    return this.#phase.kind === 'unconfirmed' || (this.#pending.oldest !== null && this.#isFollowed);
   }
 
   get #isFollowed(): boolean {
@@ -192,6 +195,10 @@ export class ConnectionObserver {
 
   /** Returns null if nothing has changed since the last report. */
   takeReport(nowMs: number): ConnectionReport | null {
+    if (this.#phase.kind === 'unconfirmed' && nowMs - this.#phase.client.openedAtMs >= confirmationMs) {
+      this.#phase = { kind: 'open', client: this.#phase.client };
+      this.#unreported.hasChanged = true;
+    }
     const phase = this.#phase;
     if (phase.kind !== 'open' && phase.kind !== 'closed') return null;
     const oldest = this.#pending.oldest?.arrival ?? null;
@@ -301,6 +308,7 @@ export class ConnectionObserver {
         timeoutMs,
       },
     };
+    this.#host.activate(this);
     if (isUnconfirmed) return;
     this.#changed();
     // Many clients return together, and an account counts each.

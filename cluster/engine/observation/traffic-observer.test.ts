@@ -193,7 +193,7 @@ it('gives an upper bound for a request that arrived while the process was suspen
   expect(state()?.waited).toEqual({ fromMs: 1_000, toMs: 4_000, isUpperBound: true });
 });
 
-it('reports a connection with a slow handshake only once the client uses it', () => {
+it('reports a connection with a slow handshake as soon as the client uses it', () => {
   const { exchange, state } = connect({ handshakeMs: 2_000 });
   expect(state()).toBeUndefined();
   exchange({ kind: 'ping' }, { kind: 'empty' }, 500);
@@ -241,6 +241,13 @@ it('reports a reconnection at once while it batches', async () => {
   );
   await Promise.resolve();
   expect(reports.at(-1)).toMatchObject({ isBatching: true, connections: [{ session: '8' }] });
+});
+
+it('reports an idle connection that has outlasted its slow handshake', () => {
+  const { clock, state } = connect({ handshakeMs: 600 });
+  const before = state();
+  clock.nowMs += 1_000;
+  expect([before, state()?.openedAtMs]).toEqual([undefined, 1_600]);
 });
 
 it('survives any request that the server acknowledges', () => {
@@ -356,7 +363,7 @@ it.each([
   if ('granted' in options) exchange(lock, locked);
   connection.closed();
   exchange(lock, locked);
-  expect([state(), connection.hasPendingRequests]).toEqual([undefined, false]);
+  expect([state(), connection.isAwaiting]).toEqual([undefined, false]);
 });
 
 it('ignores a four-letter word, and knows a client from its handshake', () => {
@@ -429,7 +436,7 @@ it.each([
   connection.closed();
   for (const id of ids) answer(id, { kind: 'deleted' });
   expect(state()).toMatchObject({ closedAtMs: 1_500, waiting: { fromMs }, isClosing, writes: 0 });
-  expect(connection.hasPendingRequests).toBe(false);
+  expect(connection.isAwaiting).toBe(false);
 });
 
 it.each([[[]], [['/persistent']]])(

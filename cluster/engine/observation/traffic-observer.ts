@@ -128,7 +128,7 @@ export class TrafficObserver implements ObserverHost {
       connection.markChanged();
     }
     const connections = [...this.#active].flatMap((connection) => {
-      if (!connection.hasPendingRequests) this.#active.delete(connection);
+      if (!connection.isAwaiting) this.#active.delete(connection);
       const report = connection.takeReport(atMs);
       if (report !== null) this.#deferred.delete(connection);
       return report ?? [];
