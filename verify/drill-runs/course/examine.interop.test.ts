@@ -34,7 +34,7 @@ const zxids = (first: number, last: number) =>
 
 function serverWith(files: Files, id = 1): ServerShell {
   const directory = new ServerDirectory(join(temporaryFolder(), 'Application Support'), id);
-  writeScripts(directory, installation, 0);
+  writeScripts(directory, installation, { clientPort: 0, proxyPort: 0 });
   const installed = { '../myid': String(id), '../../conf/zoo.cfg': 'dataDir=./data\n', ...files };
   for (const [name, content] of Object.entries(installed))
     writeServerFile(join(directory.path, 'data/version-2', name), content);

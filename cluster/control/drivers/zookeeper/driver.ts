@@ -90,8 +90,9 @@ function prepareDirectories(
       writeIfMissing(directory.javaEnvFile, defaultJavaEnv(installation.javaVersion, options));
       writeIfMissing(join(directory.path, hostsPath), defaultHosts(directories.map(({ id }) => id)));
       writeIfMissing(join(directory.path, 'conf', logging.fileName), logging.server);
-      if (process.platform !== 'win32')
-        writeScripts(directory, installation, ports.server(directory.id, 'client'));
+      const clientPort = ports.server(directory.id, 'client');
+      const proxyPort = record.members.find(({ id }) => id === directory.id)?.clientPort ?? clientPort;
+      if (process.platform !== 'win32') writeScripts(directory, installation, { clientPort, proxyPort });
       if (record.isCopy) writeCopyAccessFiles(directory, record.secret);
       if (record.state === 'created') continue;
       writeServerFile(join(directory.folders.data, 'myid'), `${directory.id}\n`);

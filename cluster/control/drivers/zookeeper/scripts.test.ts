@@ -22,7 +22,11 @@ beforeEach(() => {
   writeServerFile(java, '#!/bin/sh\necho "$CLASSPATH" "$@"\n', 0o700);
   const release = { version: '3.9.6', classPath: ['a.jar'], hasAdminServer: false, scripts: folder };
   for (const server of [directory, new ServerDirectory(folder, 2)])
-    writeScripts(server, { ...release, java, javaVersion: 17, logging: 'logback' }, 2181);
+    writeScripts(
+      server,
+      { ...release, java, javaVersion: 17, logging: 'logback' },
+      { clientPort: 2181, proxyPort: 3181 },
+    );
   return () => rmSync(folder, { recursive: true });
 });
 

@@ -58,11 +58,11 @@ const fallbacks: Readonly<Record<string, string>> = {
   'zkSnapShotToolkit.sh': launcher('server.SnapshotFormatter'),
 };
 
-/** `clientPort` is the default for the tools while the server is stopped. */
+/** `clientPort` is the default for the tools while the server is stopped. `proxyPort` is that of the connection string. */
 export function writeScripts(
   directory: ServerDirectory,
   installation: Installation,
-  clientPort: number,
+  { clientPort, proxyPort }: Record<'clientPort' | 'proxyPort', number>,
 ): void {
   const bin = join(directory.path, 'bin');
   const logging = loggingConfigurations[installation.logging];
@@ -70,7 +70,7 @@ export function writeScripts(
   writeServerFile(join(bin, logging.fileName), logging.tools);
   writeServerFile(join(bin, supervisorPidName), `${process.pid}\n`);
   writeServerFile(join(bin, 'zkEnv.sh'), environment(directory, installation, clientPort));
-  writeServerFile(join(bin, 'zk-java'), javaWrapper(installation), executable);
+  writeServerFile(join(bin, 'zk-java'), javaWrapper(installation, { clientPort, proxyPort }), executable);
   writeServerFile(join(bin, shellScriptName), shellScript(directory), executable);
   for (const [name, text] of Object.entries(startupFiles(directory.id)))
     writeServerFile(join(bin, name), text);
@@ -108,10 +108,14 @@ if [ "\${0##*/}" != ${shellScriptName} ] && [ -f "$ZOOCFGDIR/java.env" ]; then .
 
 /**
  * A server waits until Muster has accepted its configuration and adopted the process. Without the default `-server`,
- * zkCli.sh would connect to port 2181, which may belong to another ensemble. The test of the database's
+ * zkCli.sh would connect to port 2181, which may belong to another ensemble. It uses the proxy, which records its
+ * requests, unless the server has been given another port. The test of the database's
  * permissions is that of `launchPrefix`.
  */
-function javaWrapper({ java, logging }: Installation): string {
+function javaWrapper(
+  { java, logging }: Installation,
+  ports: Record<'clientPort' | 'proxyPort', number>,
+): string {
   const { option, fileName } = loggingConfigurations[logging];
   return `#!/bin/sh
 case " $* " in
@@ -149,10 +153,12 @@ case " $* " in
   fi ;;
 *" -server "*) ;;
 *" org.apache.zookeeper.ZooKeeperMain "*)
+  port=$ZOO_CLIENT_PORT
+  [ "$port" != ${ports.clientPort} ] || port=${ports.proxyPort}
   for argument; do
     shift
     set -- "$@" "$argument"
-    [ "$argument" != org.apache.zookeeper.ZooKeeperMain ] || set -- "$@" -server "127.0.0.1:$ZOO_CLIENT_PORT"
+    [ "$argument" != org.apache.zookeeper.ZooKeeperMain ] || set -- "$@" -server "127.0.0.1:$port"
   done ;;
 esac
 exec ${shellQuote(java)} "$@"

@@ -70,7 +70,11 @@ function practiceScripts(): Scripts {
   const folder = temporaryFolder();
   const directory = new ServerDirectory(folder, 1);
   const release = { version: '3.9.6', classPath: ['a.jar'], hasAdminServer: false, scripts: folder };
-  writeScripts(directory, { ...release, java: 'java', javaVersion: 17, logging: 'logback' }, 2181);
+  writeScripts(
+    directory,
+    { ...release, java: 'java', javaVersion: 17, logging: 'logback' },
+    { clientPort: 2181, proxyPort: 2181 },
+  );
   const bin = join(directory.path, 'bin');
   return readdirSync(bin)
     .filter((name) => !/\.(?:xml|pid|zshrc)$/.test(name))
