@@ -85,7 +85,8 @@ export const accountMessages = defineMessages('account', {
   unrestorable: 'Muster could not read the earlier tree from the logs and backups.',
   writeGroup: { one: '{client}: 1 write to {path}', other: '{client}: {count} writes in {path}' },
 
-  requestsServed: 'Every request was served.',
+  requestsServed: 'No request of the workload has failed.',
+  requestsWaiting: 'A client of the workload is waiting for service.',
   requestsFailed: '{count} of {total} requests failed or timed out.',
   notMeasured: 'The traffic has not been measured since the failure.',
   totalKept: 'The balances still have their total.',

@@ -71,7 +71,8 @@ export const account: Translation<typeof accountMessages> & ErrorTranslation<typ
   unrestorable: 'Muster 无法从日志和备份中读出之前的数据树。',
   writeGroup: '{client}：{path} 中的 {count} 次写入',
 
-  requestsServed: '流量的请求全部成功。',
+  requestsServed: '工作负载的请求没有失败。',
+  requestsWaiting: '有工作负载客户端正在等待服务。',
   requestsFailed: '流量的 {total} 个请求中有 {count} 个失败或超时。',
   notMeasured: '故障后还没有流量数据。',
   totalKept: '账户总额不变。',

@@ -165,9 +165,14 @@ describe('the line of the workload', () => {
   it('counts the failed requests of the default traffic', () => {
     const scene = running('mixed').killLeader();
     expect([addSecond(scene, {}), addSecond(scene, { failed: 2 })]).toEqual([
-      'ok: Every request was served.',
+      'ok: No request of the workload has failed.',
       'failed: 4 of 44 requests failed or timed out.',
     ]);
+  });
+
+  it('reports no success while a client of the workload waits', () => {
+    const scene = running('mixed').client(1, 1, { role: 'workload' }).killLeader();
+    expect(addSecond(scene, {})).toBe('unknown: A client of the workload is waiting for service.');
   });
 
   it('confirms the total of the accounts only with an audit after the failure', () => {

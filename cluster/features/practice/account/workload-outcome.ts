@@ -31,6 +31,7 @@ export class WorkloadOutcome {
   /** The run that was active at the start of the failure. Undefined before the first observation. */
   #request: WorkloadView['request'] | undefined;
   #countedUntilMs = 0;
+  #isWaiting = false;
   readonly #requests = { total: 0, failed: 0 };
   readonly #audits = { count: 0, wrong: 0 };
   /** The ephemeral znodes with which the clients have registered, and whether one of the clients is without service. */
@@ -43,13 +44,16 @@ export class WorkloadOutcome {
     if (isFirst) this.#request = view.state === 'running' ? view.request : null;
     else if (!this.isObserving) return;
     this.isObserving = view.state === 'running' && view.request === this.#request;
+    this.#isWaiting =
+      this.isObserving && sessions.live.some((it) => it.role === 'workload' && sessions.waitOf(it) !== null);
     if (!this.isObserving) return;
     this.#countSeconds(view, failure.atMs);
     const { profile } = view.request ?? {};
     if (profile === 'cloud' || profile === 'iot') this.#countRegistrations(sessions, isFirst);
     if (view.application !== undefined) this.#countWrites(view.application.acknowledged, { nowMs, isFirst });
     const { now, before, isAtRisk } = this.#registered;
-    const isRecovering = now < before || isAtRisk || this.#written.pauseMs >= stalledAfterMs / 2;
+    const isRecovering =
+      this.#isWaiting || now < before || isAtRisk || this.#written.pauseMs >= stalledAfterMs / 2;
     this.isObserving = nowMs - (failure.endedAtMs ?? nowMs) < (isRecovering ? trailingMsMax : trailingMs);
   }
 
@@ -103,6 +107,7 @@ export class WorkloadOutcome {
   #requestsLine(): Line {
     const { total, failed: count } = this.#requests;
     if (total === 0) return line('unknown', messages.notMeasured);
+    if (count === 0 && this.#isWaiting) return line('unknown', messages.requestsWaiting);
     return count === 0
       ? line('ok', messages.requestsServed)
       : line('failed', messages.requestsFailed({ count, total }));
