@@ -23,6 +23,7 @@ it('allows a read-only client only these commands', () => {
     incident.compare incident.decide incident.diagnosis incident.endRehearsal incident.fill incident.list
     incident.measure incident.pause incident.read incident.readRestart incident.rehearse incident.restart
     incident.sample incident.tick
+    client.list request.groups request.list request.trace watch.fired
     instance.list jars.read lanes.read log.acknowledgement log.find log.read log.search
     moment.get moment.list processLog.read recording.read recording.show recovery.choices recovery.compare recovery.next recovery.plan
     recovery.planRebuild recovery.planServers recovery.read recovery.inspect rehearsal.check rehearsal.login

@@ -6,6 +6,8 @@
 import type { z } from 'zod';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { DisplayText } from '#i18n/message.ts';
+import { clientCommands } from './clients/clients.ts';
+import { requestCommands } from './clients/requests.ts';
 import { drillCommands } from './drills/drill-commands.ts';
 import { ensembleCommands } from './ensemble/ensemble-commands.ts';
 import { wordCommands } from './ensemble/four-letter-words.ts';
@@ -86,6 +88,8 @@ export const commands = {
   ...accountCommands,
   ...laneCommands,
   ...observedSessionCommands,
+  ...clientCommands,
+  ...requestCommands,
   ...drillCommands,
   ...instanceCommands,
   ...archiveCommands,

@@ -14,6 +14,7 @@ import { membershipHandlers } from '#features/practice/membership/handlers.ts';
 import { recordingHandlers } from '#features/practice/recording/handlers.ts';
 import { recoveryHandlers } from '#features/practice/recovery/handlers.ts';
 import { rehearsalHandlers } from '#features/practice/recovery/rehearsal.ts';
+import { requestHandlers } from '#features/practice/requests/handlers.ts';
 import { treeHandlers } from '#features/practice/tree/handlers.ts';
 import { sessionOperations } from '#features/production/remote/tree/session-operations.ts';
 import { recentEvents } from '#features/shared/inspect/event-feed.ts';
@@ -39,6 +40,7 @@ export function createHandlers(
   }: Omit<InstanceServices, 'handlers'> & { readonly znodes: OwnedZnodes },
 ): Omit<AllHandlers, `terminal.${string}`> {
   const { faults, changes, recovery, workload, backups, inspection } = supervisor;
+  const inspected = inspectionHandlers(inspection, znodes);
   const session = sessionOperations(znodes);
   const applications = new ApplicationFinder(sessionSource(znodes.runRequest));
   return {
@@ -49,7 +51,8 @@ export function createHandlers(
     ...rehearsalHandlers(supervisor.rehearsal, supervisor.settings),
     ...workloadHandlers(workload),
     ...backupHandlers(backups),
-    ...inspectionHandlers(inspection, znodes),
+    ...inspected,
+    ...requestHandlers(supervisor.accounts),
     ...znodeHandlers(znodes),
     ...treeHandlers(supervisor.tree, inspection, { znodes, session }),
     ...exportHandlers(supervisor, session),
@@ -61,9 +64,14 @@ export function createHandlers(
     ...memberWriteHandlers(() => supervisor.view()),
     'session.list': async (input) => {
       const listed = await inspection.listSessions(input, znodes);
-      return listed.ok && supervisor.drill === null
-        ? ok(supervisor.accounts.clients.withWrites(listed.value))
-        : listed;
+      if (!listed.ok || supervisor.drill !== null) return listed;
+      const sessions = listed.value.sessions.map((it) => supervisor.accounts.clients.withClient(it));
+      return ok({ ...listed.value, sessions });
+    },
+    'session.show': async (input) => {
+      const shown = await inspected['session.show'](input);
+      if (!shown.ok || shown.value.session === null || supervisor.drill !== null) return shown;
+      return ok({ ...shown.value, session: supervisor.accounts.clients.withClient(shown.value.session) });
     },
     'log.search': async (input) => {
       const found = await inspection.storage.searchLog(input);

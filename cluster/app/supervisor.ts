@@ -34,6 +34,7 @@ import type { AccountSource } from '#features/practice/account/account-source.ts
 import { ClientTestService } from '#features/practice/application-test/client-test-service.ts';
 import { Autopilot } from '#features/practice/autopilot/autopilot.ts';
 import { BackupService, type BackupServiceOptions } from '#features/practice/backups/backup-service.ts';
+import { ProcessLookup } from '#features/practice/client-processes/process-lookup.ts';
 import { DiskExperiment } from '#features/practice/experiments/disk-experiment.ts';
 import { LockExperiment } from '#features/practice/experiments/lock-experiment.ts';
 import { FaultService } from '#features/practice/faults/fault-service.ts';
@@ -253,6 +254,7 @@ export class Supervisor {
     return {
       nowMs: Date.now,
       monotonicMs: machineMonotonicMs,
+      processes: new ProcessLookup((task) => void this.backgroundTasks.run(task)),
       view: () => this.view(),
       isSuspended: (pid) => isStoppedBySignal(pid) === true,
       injecting: () => this.faults.injecting,

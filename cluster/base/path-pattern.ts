@@ -13,3 +13,24 @@ export const generalize = (path: string): string => withoutIds(path).replace(/[\
 
 /** The pattern that a path shares with all its siblings. */
 export const siblingsPattern = (path: string): string => childPathOf(generalize(parentPath(path)), '**');
+
+/** Takes two paths or patterns that `generalize` makes equal, and generalizes only the names in which they differ. */
+export function commonPattern(first: string, second: string): string {
+  if (first === second) return first;
+  const others = second.split('/');
+  return first
+    .split('/')
+    .map((name, index) => (name === others[index] ? name : generalize(name)))
+    .join('/');
+}
+
+/** Whether a path that the pattern stands for can be `root` or lie below it. */
+export function mayBeWithin(pattern: string, root: string): boolean {
+  const names = pattern.split('/');
+  const roots = root === '/' ? [] : root.split('/');
+  const end = names.indexOf('**');
+  return roots.slice(0, end < 0 ? undefined : end).every((name, index) => {
+    const own = names[index];
+    return own === name || (own?.includes('*') === true && own === generalize(name));
+  });
+}

@@ -18,6 +18,7 @@ import { openProcessLog, stackText } from '#engine/member/process-log.ts';
 import {
   type MemberConfiguration,
   type MemberMessage,
+  machineMonotonicMs,
   parseSupervisorMessage,
   type SupervisorMessage,
 } from '#engine/member/protocol/member-messages.ts';
@@ -153,6 +154,7 @@ class MemberProgram {
     const traffic = new TrafficObserver({
       member: self,
       nowMs: Date.now,
+      monotonicMs: machineMonotonicMs,
       send: (report) => void this.#parent.send({ kind: 'traffic', report }),
     });
     this.#traffic = traffic;
@@ -282,6 +284,8 @@ class MemberProgram {
     this.#trace?.emit('info', 'stopping', { why: reason });
     setTimeout(() => process.exit(memberExitCodes.stopped), stopTimeoutMs);
     await this.#running?.stop();
+    const report = this.#traffic?.finish();
+    if (report !== undefined) await this.#parent.sendLast({ kind: 'traffic', report });
     this.#trace?.emit('info', 'stopped');
     process.exit(memberExitCodes.stopped);
   }

@@ -62,6 +62,7 @@ import { remoteTree } from './messages/remote-tree.zh.ts';
 import { repair } from './messages/repair.zh.ts';
 import { replica } from './messages/replica.zh.ts';
 import { report } from './messages/report.zh.ts';
+import { requests } from './messages/requests.zh.ts';
 import { restart } from './messages/restart.zh.ts';
 import { runner } from './messages/runner.zh.ts';
 import { security } from './messages/security.zh.ts';
@@ -132,6 +133,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   inspect,
   java,
   lostWrites,
+  requests,
   jobs,
   timeline,
   opening,

@@ -55,6 +55,11 @@ export class LiveConsole {
     return new LiveConsole({ folder, instance, program, ready: await readReadyLine(instance) });
   }
 
+  /** The supervisor's process. */
+  get pid(): number {
+    return this.#instance.pid ?? 0;
+  }
+
   /** Launches Chromium unless it is running. Opening a page also does this. */
   launchBrowser(): Promise<Browser> {
     this.#browser ??= launchChromium();

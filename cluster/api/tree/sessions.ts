@@ -2,8 +2,10 @@
  * Schemas and commands for sessions and watches. Sessions and their ephemeral znodes are replicated;
  * connections and watches are known only to the member that serves the client.
  */
+
 import { z } from 'zod';
 import { decimalId } from '../bytes.ts';
+import { clientReference } from '../clients/clients.ts';
 import { displayText } from '../display-text.ts';
 import { apiError } from '../errors.ts';
 import { member } from '../member-id.ts';
@@ -43,7 +45,7 @@ export type ConnectedClient = z.infer<typeof connectedClient>;
 
 export const sessionView = z.object({
   id: decimalId,
-  /** Derived from the session's ephemeral znodes or its identity; absent if it has neither. */
+  /** On a local ensemble, the name of its client. Otherwise it is derived from its ephemeral znodes or its identity. */
   name: displayText.optional(),
   /** Null if no responding server lists it. */
   timeoutMs: z.number().nullable(),
@@ -60,6 +62,8 @@ export const sessionView = z.object({
   ephemerals: z.number(),
   /** The writes that a local ensemble has acknowledged to the session since Muster started. */
   writes: z.number().optional(),
+  /** The client that has the session, if Muster sees its requests. */
+  owner: clientReference.optional(),
   /** True for the console's own session. */
   isOwn: z.boolean(),
 });

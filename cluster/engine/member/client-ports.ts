@@ -15,6 +15,7 @@ interface ClientPortOptions {
   readonly replica: Pick<Replica, 'limits' | 'vitals'>;
   readonly accept: ClientServerOptions['accept'];
   readonly trace: Trace;
+  readonly onRefused: (address: string, reason: string) => void;
 }
 
 export interface ClientPorts {
@@ -25,7 +26,7 @@ export interface ClientPorts {
 
 export async function openClientPorts(
   { clientPort, tls, settings }: Pick<MemberConfiguration, 'clientPort' | 'tls' | 'settings'>,
-  { replica, trace, accept }: ClientPortOptions,
+  { replica, trace, accept, onRefused }: ClientPortOptions,
 ): Promise<Result<ClientPorts, MemberFailure>> {
   const systemLimit = clientConnectionCapacity();
   const limits = () => {
@@ -34,7 +35,7 @@ export async function openClientPorts(
   };
   const common = {
     trace,
-    counter: new ConnectionCounter({ trace, limits, metrics: replica.vitals }),
+    counter: new ConnectionCounter({ trace, limits, metrics: replica.vitals, onRefused }),
     accept,
   };
   try {

@@ -4,7 +4,7 @@ import { type Incarnation, memberId } from '#base/ids.ts';
 import type { MemberConfiguration } from '#engine/member/protocol/member-messages.ts';
 import type { ObservedStep } from '#engine/observation/observed-step.ts';
 import { StepRecorder } from '#engine/observation/step-recorder.ts';
-import type { LogChange } from '#engine/observation/traffic-report.ts';
+import type { TrafficObserver } from '#engine/observation/traffic-observer.ts';
 import type { Consensus, RestoredLog } from '#engine/ports/consensus.ts';
 import { createConsensus } from '#engine/replica/algorithms.ts';
 import { createRandom } from '#engine/runtime/random.ts';
@@ -20,12 +20,12 @@ interface EngineParts {
   readonly restored: RestoredLog;
   /** Receives the steps of elections and recoveries. */
   readonly onStep: (step: ObservedStep) => void;
-  readonly onLogChange: (change: LogChange) => void;
+  readonly traffic: Pick<TrafficObserver, 'logChanged' | 'stages'>;
 }
 
 export function createEngine(
   { engine, member, timing, settings }: MemberConfiguration,
-  { incarnation, restored, onStep, onLogChange }: EngineParts,
+  { incarnation, restored, onStep, traffic }: EngineParts,
 ): Consensus {
   const random = createRandom();
   const { preVote, checkQuorum, elections } = settings;
@@ -45,7 +45,7 @@ export function createEngine(
     // Without pre-vote, an early campaign would disrupt a healthy leader.
     firstCampaign: preVote === 'on' ? 'soon' : 'afterTimeout',
     restored,
-    runStep: withLogChanges(new StepRecorder(onStep).step, onLogChange),
+    runStep: traffic.stages.observe(withLogChanges(new StepRecorder(onStep).step, traffic.logChanged)),
   });
 }
 

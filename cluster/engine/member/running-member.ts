@@ -145,9 +145,7 @@ async function start(
       trace,
       machine: createMachine(),
       createConsensus: (restored) =>
-        ports.consensus(
-          createEngine(configuration, { incarnation, restored, onStep, onLogChange: traffic.logChanged }),
-        ),
+        ports.consensus(createEngine(configuration, { incarnation, restored, onStep, traffic })),
     },
     {
       cluster: clusterId(configuration.clusterId),
@@ -166,10 +164,12 @@ async function start(
   if (!created.ok) return fail(directoryFailure(dataFolder, created.error));
   const replica = created.value;
   scope.add(() => replica.stop());
+  traffic.stages.earlyTermStart = (term) => replica.log.indexOf({ term, counter: 0 });
 
   const clients = await openClientPorts(configuration, {
     replica,
     trace,
+    onRefused: (address, reason) => traffic.refused(address, reason),
     accept: observeClients(traffic, ports.sessions, (link, onCut) =>
       ports.clients.accept(link, (faulty) => replica.accept(faulty), onCut),
     ),

@@ -19,16 +19,20 @@ import { decodeFrame } from '#engine/store/wire/packet.ts';
 import { decodeRequest } from '#engine/store/wire/request.ts';
 import { readWatchEvent } from '#engine/store/wire/watch-event.ts';
 import { ClientLabel } from './client-label.ts';
-import { FrameScanner } from './frame-scanner.ts';
+import { ConnectionRecord } from './connection-record.ts';
+import { errorCodeOf, replyHeaderBytes } from './exchange.ts';
+import { FrameScanner, frameSize } from './frame-scanner.ts';
 import { type PendingRequest, PendingRequests } from './pending-requests.ts';
+import type { Reply, RequestRecorder } from './request-recorder.ts';
 import { countOverlaps, type TracedRequest, traceRequest } from './traced-requests.ts';
 import { type ConnectionReport, notableWaitMs, type WaitStart } from './traffic-report.ts';
 import { WatchedPaths } from './watched-paths.ts';
-import { recordWrite, replyHeaderBytes } from './write-packets.ts';
+import { recordWrite } from './write-packets.ts';
 import { type Field, WriteCursor, WriteRecorder, writeKinds } from './write-records.ts';
 
 export interface ObserverHost {
   readonly writes: WriteRecorder;
+  readonly requests: RequestRecorder;
   nowMs(): number;
   /** When the bytes that are being read now have arrived. */
   arrival(): WaitStart;
@@ -77,8 +81,10 @@ type Phase =
   | { readonly kind: 'connecting'; readonly client: Client }
   /** The client may have given up a slow handshake, so that connection is `open` only once it is used or has lasted. */
   | { readonly kind: 'unconfirmed' | 'open'; readonly client: Session }
+  /** It has no session of the ensemble, so only its requests are recorded. */
+  | { readonly kind: 'readOnly'; readonly client: Client }
   | { readonly kind: 'closed'; readonly client: Session; readonly atMs: number; readonly heardAtMs: number }
-  /** A four-letter word, TLS, a refused or read-only session, or a connection that ended before it was `open`. */
+  /** A four-letter word, TLS, a refused session, or a connection that ended before it was `open`. */
   | { readonly kind: 'ignored'; readonly client: Client | null };
 
 /** What the next report adds. Each item is reported exactly once. */
@@ -115,6 +121,7 @@ export class ConnectionObserver {
   readonly #pending = new PendingRequests();
   readonly #watches = new WatchedPaths();
   readonly #label = new ClientLabel();
+  readonly #record: ConnectionRecord;
   #phase: Phase = { kind: 'new', client: null };
   #unreported = nothingUnreported();
   /** When the last bytes of the client, or its close, arrived. */
@@ -123,6 +130,7 @@ export class ConnectionObserver {
   #reportedWaiting: WaitStart | null = null;
   /** The client has asked to end its session. It is never reset. */
   #isClosing = false;
+  #closingZxid: number | null = null;
   #cutAtMs: number | null = null;
   /** Once a reply is withheld: how many bytes of its chunk precede it. Its request stays pending for good. */
   #bytesBeforeWithheld: number | null = null;
@@ -130,6 +138,11 @@ export class ConnectionObserver {
   constructor(address: string, host: ObserverHost) {
     this.#address = address;
     this.#host = host;
+    this.#record = new ConnectionRecord(host.requests, () => ({
+      session: this.sessionId,
+      role: this.#phase.client?.role ?? 'application',
+      address,
+    }));
   }
 
   get sessionId(): string | null {
@@ -156,6 +169,7 @@ export class ConnectionObserver {
       this.#phase = { kind: bytes[0] === 0 ? 'framed' : 'ignored', client: null };
     if (!this.#isFollowed) return;
     this.#arrival = this.#host.arrival();
+    this.#record.arrived();
     this.#requests.push(bytes);
   }
 
@@ -168,6 +182,8 @@ export class ConnectionObserver {
 
   closed(): void {
     const phase = this.#phase;
+    if (this.#isFollowed && phase.client !== null && phase.client.requestedTimeoutMs !== renewalTimeoutMs)
+      this.#record.closed(this.#pending.oldest, { isExpected: this.#isClosing });
     if (phase.kind === 'open') {
       this.#phase = {
         kind: 'closed',
@@ -210,6 +226,7 @@ export class ConnectionObserver {
     this.#reportedWaiting = waiting;
     const { sessionId, password, role, openedAtMs, timeoutMs, requestedTimeoutMs } = phase.client;
     const watchChanges = this.#watches.takeChanges();
+    const fired = this.#watches.takeFired();
     return {
       session: sessionId,
       password,
@@ -228,6 +245,8 @@ export class ConnectionObserver {
       writes,
       watches: this.#watches.summary,
       watchChanges: role === 'application' ? watchChanges : [],
+      ...(fired.length > 0 && { fired }),
+      ...(this.#closingZxid !== null && { closingZxid: this.#closingZxid }),
       lostReply,
       ...(requests.length > 0 && { requests }),
     };
@@ -242,6 +261,7 @@ export class ConnectionObserver {
     const phase = this.#phase;
     if (phase.kind === 'framed') {
       this.#phase = { kind: 'connecting', client: clientOf(bytes.subarray(start, end)) };
+      this.#record.connecting(bytes.subarray(start, end));
       return;
     }
     if (phase.kind === 'unconfirmed') {
@@ -249,9 +269,15 @@ export class ConnectionObserver {
       this.#changed();
     }
     const opcode = int32At(bytes, start + 4);
-    // The responses to these requests can overtake others. A client that only sends pings waits for nothing.
-    if (opcode === opcodes.ping || opcode === opcodes.auth || opcode === opcodes.sasl) return;
-    const request = { arrival: this.#arrival, bytes, start, end, next: null };
+    if (opcode === opcodes.ping) return;
+    const { receivedMs } = this.#record;
+    const size = frameSize(bytes, start, end);
+    const request = { arrival: this.#arrival, receivedMs, size, bytes, start, end, next: null };
+    // The responses to these requests can overtake others.
+    if (opcode === opcodes.auth || opcode === opcodes.sasl) {
+      this.#record.loggingIn(request);
+      return;
+    }
     if (this.#pending.oldest === null) this.#host.activate(this);
     this.#pending.add(request);
     // Restored watches can fire before the response.
@@ -264,31 +290,46 @@ export class ConnectionObserver {
   #reply(bytes: Uint8Array, start: number, end: number): void {
     const phase = this.#phase;
     if (phase.kind === 'connecting') this.#open(bytes.subarray(start, end), phase.client);
-    if (phase.kind !== 'open' || this.#bytesBeforeWithheld !== null) return;
+    if ((phase.kind !== 'open' && phase.kind !== 'readOnly') || this.#bytesBeforeWithheld !== null) return;
     const xid = int32At(bytes, start);
     const request = this.#pending.oldest;
+    const reply = { bytes, at: start, end, size: frameSize(bytes, start, end) };
     if (request !== null && xid === int32At(request.bytes, request.start)) {
       const { gate } = this;
+      const session = phase.kind === 'open' ? phase.client : null;
       if (
         gate !== null &&
-        this.#isWithheld(gate, { request, reply: bytes.subarray(start, end) }, phase.client)
+        session !== null &&
+        this.#isWithheld(gate, { request, reply: bytes.subarray(start, end) }, session)
       )
         return;
       if (this.#pending.answer(request, this.#host)) this.#changed();
-      this.#answered(request, { bytes, at: start }, phase.client);
-    } else if (xid === reservedXids.watchEvent) {
-      const event = decodeFrame(bytes.subarray(start + replyHeaderBytes, end), readWatchEvent);
-      if (event.ok) this.#watches.fired(event.value);
-      this.#host.defer(this);
-    }
+      this.#record.answered(request, reply);
+      if (session !== null) this.#answered(request, reply, session);
+    } else if (xid === reservedXids.watchEvent) this.#notified(reply);
+    else this.#record.answeredOutOfOrder(xid, reply);
+  }
+
+  #notified(reply: Reply): void {
+    const event = decodeFrame(reply.bytes.subarray(reply.at + replyHeaderBytes, reply.end), readWatchEvent);
+    if (!event.ok) return;
+    const afterZxid = this.#record.seenZxid;
+    this.#record.notified(event.value, reply);
+    this.#watches.fired(event.value, this.isApplication ? { atMs: this.#host.nowMs(), afterZxid } : null);
+    this.#host.defer(this);
   }
 
   #open(frame: Uint8Array, client: Client): void {
     const hello = decodeConnectResponse(frame);
     const isRenewal = client.requestedTimeoutMs === renewalTimeoutMs;
-    // A read-only connection neither opens nor renews a session of the ensemble.
-    if (!hello.ok || hello.value.timeoutMs <= 0 || hello.value.readOnly || isRenewal) {
+    const isGranted = hello.ok && hello.value.timeoutMs > 0;
+    if (!isRenewal) this.#record.connected(hello.ok ? hello.value : null, frame.length);
+    if (!hello.ok || !isGranted || isRenewal) {
       this.#phase = { kind: 'ignored', client };
+      return;
+    }
+    if (hello.value.readOnly) {
+      this.#phase = { kind: 'readOnly', client };
       return;
     }
     const { session, timeoutMs } = hello.value;
@@ -322,7 +363,7 @@ export class ConnectionObserver {
   ): boolean {
     const traced = gate.isTraced ? traceRequest(packetOf(request), reply) : null;
     const recorder = new WriteRecorder();
-    if (errorOf({ bytes: reply, at: 0 }) === zkErrorCodes.ok)
+    if (errorCodeOf({ bytes: reply, at: 0 }) === zkErrorCodes.ok)
       recordWrite(recorder, { request: fieldOf(request), reply: { bytes: reply, at: 0 }, session });
     const records = recorder.take();
     const writtenPaths: string[] = [];
@@ -346,7 +387,7 @@ export class ConnectionObserver {
 
   #answered(request: PendingRequest, reply: Field, session: Session): void {
     const opcode = int32At(request.bytes, request.start + 4);
-    const error = errorOf(reply);
+    const error = errorCodeOf(reply);
     if (error !== zkErrorCodes.ok) {
       if (error === zkErrorCodes.noNode && opcode === opcodes.exists && setsWatch(request))
         this.#changeWatches(request, true);
@@ -358,6 +399,9 @@ export class ConnectionObserver {
       case opcodes.getChildren:
       case opcodes.getChildren2:
         if (setsWatch(request)) this.#changeWatches(request);
+        return;
+      case opcodes.closeSession:
+        this.#closingZxid = this.#record.seenZxid;
         return;
       case opcodes.addWatch:
       case opcodes.checkWatches:
@@ -386,7 +430,6 @@ const packetOf = ({ bytes, start, end }: PendingRequest): Uint8Array => bytes.su
 const packetsAfter = ({ next }: PendingRequest, count = overlapsMax): readonly Uint8Array[] =>
   next === null || count === 0 ? [] : [packetOf(next), ...packetsAfter(next, count - 1)];
 const fieldOf = ({ bytes, start }: PendingRequest): Field => ({ bytes, at: start });
-const errorOf = ({ bytes, at }: Field): number => int32At(bytes, at + replyHeaderBytes - 4);
 
 /** The watch flag is the last field of a read. */
 const setsWatch = ({ bytes, end }: PendingRequest): boolean => bytes[end - 1] !== 0;

@@ -42,3 +42,7 @@ export class FrameScanner {
     }
   }
 }
+
+/** The length of a frame that `FrameScanner` has found. */
+export const frameSize = (bytes: Uint8Array, start: number, end: number): number =>
+  start === 0 && bytes instanceof TruncatedFrame ? bytes.declaredBytes : end - start;

@@ -1,14 +1,10 @@
 /** Classifies the requests of an application for a test, which decodes every request and so is slower than usual. */
 
-import { ByteReader } from '#base/bytes.ts';
 import { crc32c } from '#base/checksum.ts';
-import { int32At } from '#base/frames.ts';
-import { type ZkError, zkErrorCodes } from '#engine/store/errors.ts';
-import type { CreateMode } from '#engine/store/records.ts';
-import type { ClientRequest } from '#engine/store/requests.ts';
-import { opcodes } from '#engine/store/wire/opcodes.ts';
+import type { ZkError } from '#engine/store/errors.ts';
+import { errorOfCode } from '#engine/store/wire/reply-client.ts';
 import { decodeRequest } from '#engine/store/wire/request.ts';
-import { replyHeaderBytes } from './write-packets.ts';
+import { type Description, describeExchange, errorCodeOf } from './exchange.ts';
 
 const writeKinds = [
   'create',
@@ -54,78 +50,57 @@ export interface TracedRequest {
   readonly overlaps?: number;
 }
 
-const errorNames = new Map<number, ZkError>(
-  Object.entries(zkErrorCodes).flatMap(([name, code]) => (code === 0 ? [] : [[code, name as ZkError]])),
-);
-
 /** Takes both frames without their lengths. Returns null for a request that concerns only the connection. */
 export function traceRequest(requestFrame: Uint8Array, reply: Uint8Array): TracedRequest | null {
   const decoded = decodeRequest(requestFrame);
-  const described = decoded.ok ? describe(decoded.value.request) : null;
-  // Curator watches the ensemble's configuration by itself, whatever the application does.
-  if (!decoded.ok || described === null || /^\/zookeeper(\/|$)/.test(described.path)) return null;
+  if (!decoded.ok) return null;
   const { request } = decoded.value;
-  const outcome = outcomeOf(described.kind, reply);
-  const error = errorNames.get(int32At(reply, replyHeaderBytes - 4));
-  if (request.kind !== 'create' || outcome !== 'answered' || !described.kind.endsWith('sequential'))
-    return { ...described, outcome, checksum: 0, ...(error !== undefined && { error }) };
-  const path = new ByteReader(reply.subarray(replyHeaderBytes)).readString() ?? described.path;
-  return { kind: described.kind, path, outcome, checksum: crc32c(request.data ?? new Uint8Array()) };
+  const description = describeExchange(request, reply);
+  const described = classify(description);
+  // Curator watches the ensemble's configuration by itself, whatever the application does.
+  if (described === null || /^\/zookeeper(\/|$)/.test(described.path)) return null;
+  const code = errorCodeOf({ bytes: reply, at: 0 });
+  const outcome = outcomeOf(described.kind, description.result);
+  const isSequential =
+    request.kind === 'create' && outcome === 'answered' && described.kind.endsWith('sequential');
+  return {
+    ...described,
+    outcome,
+    checksum: isSequential ? crc32c(request.data ?? new Uint8Array()) : 0,
+    ...(code !== 0 && { error: errorOfCode(code) }),
+  };
 }
 
 /** The number of the `later` frames that have the same kind and path as the first one. */
 export function countOverlaps(frame: Uint8Array, later: readonly Uint8Array[]): number {
   const [first, ...others] = (later.length === 0 ? [] : [frame, ...later]).map((it) => {
     const decoded = decodeRequest(it);
-    return decoded.ok ? describe(decoded.value.request) : null;
+    return decoded.ok ? classify(describeExchange(decoded.value.request, null)) : null;
   });
   return others.filter((it) => it !== null && it.kind === first?.kind && it.path === first.path).length;
 }
 
-function outcomeOf(kind: RequestKind, reply: Uint8Array): TracedRequest['outcome'] {
-  const error = int32At(reply, replyHeaderBytes - 4);
-  if (error === zkErrorCodes.nodeExists) return 'nodeExists';
-  if (error === zkErrorCodes.noNode && !isWriteKind(kind)) return 'answered';
-  // Every result of a failed `multi` is an error.
-  const hasFailedParts = kind === 'multi' && int32At(reply, replyHeaderBytes) === opcodes.error;
-  return error === zkErrorCodes.ok && !hasFailedParts ? 'answered' : 'refused';
+function outcomeOf(kind: RequestKind, result: string): TracedRequest['outcome'] {
+  if (result === 'ok' || (result === 'noNode' && !isWriteKind(kind))) return 'answered';
+  return result === 'nodeExists' && kind !== 'multi' ? result : 'refused';
 }
 
-function describe(request: ClientRequest): Pick<TracedRequest, 'kind' | 'path'> | null {
-  switch (request.kind) {
-    case 'create':
-      return { kind: createKind(request.mode), path: request.path };
-    case 'exists':
-    case 'getData':
-    case 'getChildren':
-      return { kind: request.watch ? `${request.kind}-watch` : request.kind, path: request.path };
-    case 'setData':
-    case 'setAcl':
-    case 'delete':
-    case 'addWatch':
-    case 'getAcl':
-    case 'getAllChildrenNumber':
-    case 'sync':
-      return { kind: request.kind, path: request.path };
-    case 'getEphemerals':
-      return { kind: request.kind, path: request.prefix };
-    case 'multi':
-    case 'multiRead':
-      return { kind: request.kind, path: request.parts[0]?.path ?? '/' };
-    default:
-      return null;
-  }
-}
-
-const createKinds = {
-  persistent: 'create',
+const createKinds: Readonly<Record<string, RequestKind>> = {
   container: 'create-container',
   persistentSequential: 'create-sequential',
+  ttlSequential: 'create-sequential',
   ephemeral: 'create-ephemeral',
   ephemeralSequential: 'create-ephemeral-sequential',
-} as const;
+};
 
-function createKind(mode: CreateMode): RequestKind {
-  if (typeof mode === 'string') return createKinds[mode];
-  return mode.isSequential ? 'create-sequential' : 'create';
+function classify({
+  operation,
+  path,
+  watch,
+  detail = '',
+  parts,
+}: Description): Pick<TracedRequest, 'kind' | 'path'> | null {
+  const name = operation === 'create' ? (createKinds[detail] ?? operation) : operation;
+  const kind = requestKinds.find((it) => it === (watch && name !== 'addWatch' ? `${name}-watch` : name));
+  return kind === undefined ? null : { kind, path: parts?.[0]?.path ?? path ?? '/' };
 }

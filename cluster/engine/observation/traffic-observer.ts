@@ -5,7 +5,10 @@
 
 import { take } from '#base/take.ts';
 import { ConnectionObserver, type ObserverHost } from './connection-observer.ts';
-import type { LogChange, TrafficReport, WaitStart } from './traffic-report.ts';
+import { eventExchange } from './exchange.ts';
+import { ConnectionRequests, RequestRecorder } from './request-recorder.ts';
+import { StageRecorder } from './stage-recorder.ts';
+import { type LogChange, recordPeriodMsMax, type TrafficReport, type WaitStart } from './traffic-report.ts';
 import { WriteRecorder } from './write-records.ts';
 
 const batchMs = 200;
@@ -17,11 +20,15 @@ const backlogTicks = 5;
 interface TrafficOptions {
   readonly member: number;
   nowMs(): number;
+  /** The clock that all processes of the machine share. */
+  monotonicMs(): number;
   send(report: TrafficReport): void;
 }
 
 export class TrafficObserver implements ObserverHost {
   readonly writes = new WriteRecorder();
+  readonly requests: RequestRecorder;
+  readonly stages: StageRecorder;
   readonly nowMs: () => number;
   readonly #options: TrafficOptions;
   readonly #active = new Set<ConnectionObserver>();
@@ -35,6 +42,7 @@ export class TrafficObserver implements ObserverHost {
   /** The epoch of the latest write. Null after a whole period without one. */
   #epoch: number | null = null;
   #hasWritten = false;
+  #recordedAtMs = 0;
   #tickedAtMs = 0;
   #tickDueMs = Number.POSITIVE_INFINITY;
   #suspendedAtMs = 0;
@@ -43,6 +51,8 @@ export class TrafficObserver implements ObserverHost {
   constructor(options: TrafficOptions) {
     this.#options = options;
     this.nowMs = options.nowMs;
+    this.requests = new RequestRecorder(options.monotonicMs);
+    this.stages = new StageRecorder(options.monotonicMs);
   }
 
   observe(address: string): ConnectionObserver {
@@ -65,7 +75,31 @@ export class TrafficObserver implements ObserverHost {
     this.#changes = 0;
     if (!this.#hasWritten) this.#epoch = null;
     this.#hasWritten = false;
-    this.flush();
+    const isCrowded = this.requests.active.size > promptChangesMax;
+    const isDue = !isCrowded || Math.abs(nowMs - this.#recordedAtMs) >= recordPeriodMsMax - batchMs;
+    if (isDue) this.#recordedAtMs = nowMs;
+    this.flush(isDue ? this.#takeRecord(false) : undefined);
+  }
+
+  /** Returns the last report. Call when the member has closed its connections for good. */
+  finish(): TrafficReport {
+    return this.#report(this.#takeRecord(true));
+  }
+
+  /** A connection was closed before its first packet was read. */
+  refused(address: string, detail: string): void {
+    const connection = new ConnectionRequests(this.requests, () => ({
+      session: null,
+      role: 'application',
+      address,
+    }));
+    const atMs = this.requests.monotonicMs();
+    connection.add({ ...eventExchange('createSession', 'refused', atMs), detail });
+  }
+
+  #takeRecord(isLast: boolean): TrafficReport['record'] {
+    const [requests, stamps] = [this.requests.take(), this.stages.take()];
+    return requests.length + stamps.length > 0 || isLast ? { requests, stamps, isLast } : undefined;
   }
 
   arrival(): WaitStart {
@@ -121,7 +155,15 @@ export class TrafficObserver implements ObserverHost {
     if (this.#logChanges.length > 0) this.flush();
   }
 
-  flush(): void {
+  flush(record?: TrafficReport['record']): void {
+    const report = this.#report(record);
+    const count = report.connections.length + report.logChanges.length + report.writes.length;
+    if (count === 0 && record === undefined && report.isBatching === this.#wasBatching) return;
+    this.#wasBatching = report.isBatching;
+    this.#options.send(report);
+  }
+
+  #report(record: TrafficReport['record']): TrafficReport {
     const atMs = this.nowMs();
     for (const connection of take(this.#deferred, promptChangesMax)) {
       this.#deferred.delete(connection);
@@ -133,19 +175,14 @@ export class TrafficObserver implements ObserverHost {
       if (report !== null) this.#deferred.delete(connection);
       return report ?? [];
     });
-    const isBatching = this.#isBatching;
-    const writes = this.writes.take();
-    const count = connections.length + this.#logChanges.length + writes.length;
-    if (count === 0 && isBatching === this.#wasBatching) return;
-    this.#wasBatching = isBatching;
-    const { member, send } = this.#options;
-    send({
-      member,
+    return {
+      member: this.#options.member,
       atMs,
       connections,
-      writes,
+      writes: this.writes.take(),
       logChanges: this.#logChanges.splice(0),
-      isBatching,
-    });
+      isBatching: this.#isBatching,
+      ...(record && { record }),
+    };
   }
 }

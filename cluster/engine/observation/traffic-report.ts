@@ -1,15 +1,30 @@
-/** What a member, or the proxy of a ZooKeeper server, reports about its clients. All times are wall-clock times. */
+/** What a member, or the proxy of a ZooKeeper server, reports about its clients. Only `record` has monotonic times. */
 
 import type { ClientRole } from '#engine/store/wire/connect-client.ts';
+import type { RequestReport } from './request-recorder.ts';
 import type { TracedRequest } from './traced-requests.ts';
 
 /** A request that takes at least this long counts as a time without service. */
 export const notableWaitMs = 200;
 
+/** A running member reports a request at most this long after its reply. */
+export const recordPeriodMsMax = 1_000;
+
 export interface WaitStart {
   readonly fromMs: number;
   /** The member was not running when the request arrived, so the wait may have begun later. */
   readonly isUpperBound: boolean;
+}
+
+/** A one-time watch that has fired. */
+export interface FiredWatch {
+  readonly path: string;
+  /** The `watchBits` that it has ended. */
+  readonly bits: number;
+  readonly event: string;
+  readonly atMs: number;
+  /** It has fired for the first change after this zxid. */
+  readonly afterZxid: number;
 }
 
 /** The state of a connection that has changed. The client's address identifies the connection on its member. */
@@ -44,6 +59,10 @@ export interface ConnectionReport {
   readonly watches: { readonly count: number; readonly paths: readonly string[] };
   /** The paths whose watches an application has changed since the last report, with their present `watchBits`. */
   readonly watchChanges: readonly (readonly [path: string, bits: number])[];
+  /** The watches of an application that have fired since the last report. */
+  readonly fired?: readonly FiredWatch[];
+  /** The zxid with which the client has closed its session. */
+  readonly closingZxid?: number;
   /** The write whose reply an injected fault has discarded since the last report, in the format of `write-records.ts`. */
   readonly lostReply: Uint8Array | null;
   /** The requests that were answered since the last report. Only a test of the application asks for them. */
@@ -67,6 +86,14 @@ export interface TrafficReport {
   /** The acknowledged writes, in the format of `write-records.ts`. */
   readonly writes: Uint8Array;
   readonly logChanges: readonly LogChange[];
+  /** Only a periodic report has this. It is complete up to the time of the report. */
+  readonly record?: {
+    readonly requests: readonly RequestReport[];
+    /** In the format of `stage-recorder.ts`. */
+    readonly stamps: Float64Array;
+    /** The member has stopped, so nothing follows. */
+    readonly isLast: boolean;
+  };
   /** The member now acknowledges writes before it reports them, so a crash can leave some unreported. */
   readonly isBatching: boolean;
 }

@@ -3,7 +3,7 @@
 import { take } from '#base/take.ts';
 import type { WatchEvent } from '#engine/store/records.ts';
 import type { ClientRequest } from '#engine/store/requests.ts';
-import type { ConnectionReport } from './traffic-report.ts';
+import type { ConnectionReport, FiredWatch } from './traffic-report.ts';
 
 /**
  * `creation` is an `exists` watch on a missing znode. The protocol treats it as a `data` watch. Apache's clients remove
@@ -28,10 +28,13 @@ const firedBits: Readonly<Record<WatchEvent['kind'], number>> = {
 };
 export const watchedPathsMax = 100_000;
 const pathsReportedMax = 20;
+/** A session keeps the history of this many watches that have fired. */
+export const firedPerReportMax = 1_000;
 
 export class WatchedPaths {
   readonly #bitsByPath = new Map<string, number>();
   readonly #changed = new Set<string>();
+  readonly #fired: FiredWatch[] = [];
 
   get summary(): ConnectionReport['watches'] {
     return { count: this.#bitsByPath.size, paths: take(this.#bitsByPath.keys(), pathsReportedMax) };
@@ -60,7 +63,15 @@ export class WatchedPaths {
     }
   }
 
-  fired({ kind, path }: WatchEvent): void {
+  takeFired(): readonly FiredWatch[] {
+    return this.#fired.splice(0);
+  }
+
+  /** `moment` is null if nobody follows the watches of this connection. */
+  fired({ kind, path }: WatchEvent, moment: Pick<FiredWatch, 'atMs' | 'afterZxid'> | null): void {
+    const bits = (this.#bitsByPath.get(path) ?? 0) & firedBits[kind];
+    if (bits !== 0 && moment !== null && this.#fired.length < firedPerReportMax)
+      this.#fired.push({ path, bits, event: kind, atMs: moment.atMs, afterZxid: moment.afterZxid });
     this.#remove(path, firedBits[kind]);
   }
 

@@ -2,11 +2,11 @@
 
 import { int32At } from '#base/frames.ts';
 import { opcodes } from '#engine/store/wire/opcodes.ts';
+import { replyHeaderBytes } from './exchange.ts';
 import { type Field, type WriteRecorder, writeKinds } from './write-records.ts';
 
-/** A request starts with its xid and opcode, and a reply with its xid, zxid and error code. */
+/** A request starts with its xid and opcode. */
 const requestHeaderBytes = 8;
-export const replyHeaderBytes = 16;
 /** Each operation of a `multi` starts with its opcode, the flag `done` and an error code. */
 const multiHeaderBytes = 9;
 const statBytes = 68;

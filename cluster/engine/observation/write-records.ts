@@ -108,6 +108,13 @@ export class WriteCursor {
     return decodeUtf8(this.#bytes.subarray(this.#at + pathOffset, this.#valueAt));
   }
 
+  pathStartsWith(prefix: Uint8Array): boolean {
+    const start = this.#at + pathOffset;
+    if (start + prefix.length > this.#valueAt) return false;
+    for (let i = prefix.length - 1; i >= 0; i -= 1) if (this.#bytes[start + i] !== prefix[i]) return false;
+    return true;
+  }
+
   /** The length of the whole value, or -1 if the write has none. */
   get valueBytes(): number {
     return this.#view.getInt32(this.#valueAt);

@@ -33,10 +33,15 @@ export class ConnectionCounter {
     /** Called for each new connection. */
     readonly limits: () => ConnectionLimits;
     readonly metrics?: ConnectionMetrics;
+    readonly onRefused?: (address: string, reason: string) => void;
   }) {
     this.#metrics = options.metrics ?? { connectionsRejected: 0, tlsHandshakes: new Set() };
     this.#limits = options.limits;
-    this.#logRejection = createRejectionLogger(options.trace);
+    const log = createRejectionLogger(options.trace);
+    this.#logRejection = (rejection) => {
+      options.onRefused?.(String(rejection['address']), String(rejection['reason']));
+      log(rejection);
+    };
   }
 
   /** Counts the connection until it closes. If a limit is reached, closes it and returns false. */

@@ -137,8 +137,13 @@ export const stepsPerMessageMax = 100;
 
 /** The clock of recorded steps. Unlike `performance.now()`, it has the same origin in every process. */
 export function machineMonotonicMs(): number {
-  return Number(process.hrtime.bigint() / 1_000n) / 1_000;
+  return monotonicOriginMs + performance.now();
 }
+
+/** `performance.now` reads the same clock from another origin, and allocates nothing. Its first call is slow. */
+const monotonicOriginMs = Math.min(
+  ...[1, 2, 3].map(() => -performance.now() + Number(process.hrtime.bigint() / 1_000n) / 1_000),
+);
 
 /** Steps are only displayed, so only the fields by which the supervisor files them are checked. */
 const stepHeader = z.object({ member, monotonicMs: z.number() });

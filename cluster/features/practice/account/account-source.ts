@@ -7,8 +7,6 @@ import type { ClientSource } from '../client-history/client-source.ts';
 import type { ReadLogs } from './zookeeper-votes.ts';
 
 export interface AccountSource extends ClientSource {
-  /** The clock of the recorded steps. */
-  monotonicMs(): number;
   isSuspended(pid: number): boolean;
   /** The faults that are being injected, which can stop and start their members. */
   injecting(): readonly FaultRecord[];

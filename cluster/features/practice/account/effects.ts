@@ -70,6 +70,10 @@ export class Effects {
     this.clients = new ClientService(source, {
       interrupted: (interruption) => this.#addInterruption(interruption),
       expired: (sessions) => this.#addExpiries(sessions),
+      wasFailing: (atMs) =>
+        failures
+          .all()
+          .some((it) => atMs >= it.atMs - earlyDisconnectMs && atMs <= (it.endedAtMs ?? atMs) + setUpMs),
       outstanding: (item) => this.#addOutstanding(item),
       removed: (item, hasReturned) => {
         for (const { recovery } of failures.all()) recovery.remove(item, hasReturned);
@@ -190,7 +194,7 @@ export class Effects {
   addEvent(event: EnsembleEvent): void {
     const { kind, atMs, member, facts, finding } = event;
     if (processCause(event)?.kind === 'exit' && member !== null) {
-      this.clients.sessions.memberExited(member, atMs);
+      this.clients.memberExited(member, atMs);
       this.#losses.memberExited(member, this.#source.view());
     }
     if (kind === 'workloadStarted') this.#workloadStartedAtMs = atMs;

@@ -215,7 +215,7 @@ export class CommandRun implements TestedApplication {
     // The lanes join the sessions that have the same name.
     for (const [id, instance] of record.instances) {
       const session = ensemble.accounts.clients.sessions.get(id);
-      if (session !== undefined) session.name = messages.instance({ instance });
+      if (session !== undefined) session.client.rename(messages.instance({ instance }));
     }
     const range = { failure: null, fromMs: record.startedAtMs, toMs: Date.now(), clients: clientLanes };
     const read = ensemble.accounts.lanes.read(range);

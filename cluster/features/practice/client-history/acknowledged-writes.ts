@@ -1,12 +1,17 @@
 /** The writes that clients saw acknowledged, and which of them a later history of the ensemble lacks. */
 
 import { isWithin } from '#base/path.ts';
+import { encodeUtf8 } from '#base/utf8.ts';
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';
 import { WriteCursor, writeKinds } from '#engine/observation/write-records.ts';
 
 /** This holds a hundred thousand writes or more under a heavy load, and tens of thousands under a light one. */
 const keptBytesMax = 32 * 1024 * 1024;
 const batchOverheadBytes = 300;
+const endsMax = 50_000;
+
+/** It is valid only until the next one is read. */
+export type Change = Pick<WriteCursor, 'zxid' | 'path' | 'kind'>;
 
 export interface Write {
   readonly zxid: number;
@@ -35,6 +40,9 @@ type Batch = Pick<TrafficReport, 'member' | 'atMs' | 'writes'>;
 
 export class AcknowledgedWrites {
   #batches: Batch[] = [];
+  /** The ephemeral znodes that were deleted with their sessions. */
+  readonly #ends: Change[] = [];
+  #endsIncompleteUpTo = 0;
   #bytes = 0;
   /** Writes up to this zxid may be missing from the record. */
   #incompleteUpTo = 0;
@@ -48,6 +56,28 @@ export class AcknowledgedWrites {
     const dropped = this.#batches.splice(0, Math.ceil(this.#batches.length / 4));
     for (const batch of dropped) this.#bytes -= batch.writes.length + batchOverheadBytes;
     this.markIncomplete(highestZxid(dropped));
+  }
+
+  /** A session without a `zxid` has ended with a replacement of the data, or without a reply. */
+  addEnd({ zxid, paths }: { readonly zxid: number | undefined; readonly paths: readonly string[] }): void {
+    if (zxid === undefined) return;
+    for (const path of paths.slice(0, endsMax)) this.#ends.push({ zxid, path, kind: writeKinds.delete });
+    if (this.#ends.length > 2 * endsMax)
+      this.#endsIncompleteUpTo = this.#ends.splice(0, endsMax).at(-1)?.zxid ?? 0;
+  }
+
+  /** Whether `changes` has all that follow the zxid. */
+  hasChangesAfter(zxid: number): boolean {
+    return this.isCompleteAfter(zxid) && zxid >= this.#endsIncompleteUpTo;
+  }
+
+  /** The recorded changes after a zxid whose paths begin with `prefix`, in no particular order. */
+  *changes(afterZxid: number, prefix: string): Generator<Change> {
+    const bytes = encodeUtf8(prefix);
+    for (const { writes } of this.#batches)
+      for (const write = new WriteCursor(writes); write.next(); )
+        if (write.pathStartsWith(bytes) && write.zxid > afterZxid) yield write;
+    for (const end of this.#ends) if (end.zxid > afterZxid && end.path.startsWith(prefix)) yield end;
   }
 
   markIncomplete(upTo: number): void {

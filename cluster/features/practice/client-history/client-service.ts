@@ -5,13 +5,15 @@ import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '#api/findings/findings.ts';
 import type { LogEntryView } from '#api/history/log.ts';
 import type { EndedSession, MemberClients } from '#api/history/observed-sessions.ts';
-import type { SessionList } from '#api/tree/sessions.ts';
+import type { SessionView } from '#api/tree/sessions.ts';
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';
 import { AcknowledgedWrites } from './acknowledged-writes.ts';
 import { ApplicationRecovery, type RecoveryListener } from './application-recovery.ts';
+import { ClientDirectory } from './client-directory.ts';
 import { ClientLanes } from './client-lanes.ts';
 import type { ClientSource } from './client-source.ts';
 import { findEndedSessions } from './ended-sessions.ts';
+import { RequestLog } from './request-log.ts';
 import {
   type HoldingsListener,
   type Interruption,
@@ -28,6 +30,8 @@ const checkPeriodMs = 400;
 interface ClientListener extends RecoveryListener {
   interrupted(interruption: Interruption): void;
   expired(sessions: readonly ObservedSession[]): void;
+  /** Whether a failure was in progress at that time, or had just ended. */
+  wasFailing(atMs: number): boolean;
 }
 
 export const isListed = ({ role }: ObservedSession): boolean => role !== 'console';
@@ -36,21 +40,43 @@ export class ClientService {
   readonly writes = new AcknowledgedWrites();
   readonly lanes = new ClientLanes();
   readonly unobserved = new UnobservedSessions();
+  readonly directory: ClientDirectory;
+  readonly requests: RequestLog;
   readonly sessions: SessionHistory;
   readonly recovery: ApplicationRecovery;
   /** When the latest recovery, rebuild or restore began. */
   replacedAtMs = 0;
-  readonly #source: ClientSource;
+  readonly source: ClientSource;
   readonly #listener: ClientListener;
   #view: EnsembleView | null = null;
   #checkDueMs = 0;
   #isChecking = false;
 
   constructor(source: ClientSource, listener: ClientListener) {
-    this.#source = source;
+    this.source = source;
     this.#listener = listener;
     this.recovery = new ApplicationRecovery(source, () => this.sessions, listener);
+    this.directory = new ClientDirectory({
+      nowMs: source.nowMs,
+      lookUp: (address, found) => source.run(async () => found(await source.processes.ownerOf(address))),
+      merged: (client, successor) => this.requests.merge(client, successor),
+    });
+    this.requests = new RequestLog(
+      source,
+      ({ session, role }) =>
+        (this.sessions.get(session ?? '')?.client ?? this.directory.withoutSession(role)).current,
+    );
     this.sessions = new SessionHistory({
+      directory: this.directory,
+      hasQuit: ({ client, connection: { closedAtMs }, cutAtMs }) => {
+        const { process } = client.current;
+        if (process === null || closedAtMs === null || cutAtMs !== null) return false;
+        return !listener.wasFailing(closedAtMs) && source.processes.hasExited(process.pid);
+      },
+      ended: (session, deleted) => {
+        this.requests.sessionEnded(session);
+        this.writes.addEnd(deleted);
+      },
       holdings: this.#holdingsListener(),
       silentSinceMs: (member) => this.#silentSinceMs(member),
       promotedAtMs: (session, lock) => this.lanes.locks.promotedAtMs(session, lock),
@@ -90,6 +116,15 @@ export class ClientService {
   add(report: TrafficReport): void {
     this.writes.add(report);
     this.sessions.add(report);
+    this.requests.add(report);
+  }
+
+  memberExited(member: number, atMs: number): void {
+    const connected = this.sessions.live.filter(
+      (it) => it.member === member && it.connection.closedAtMs === null,
+    );
+    this.requests.memberExited(member, { atMs, connected });
+    this.sessions.memberExited(member, atMs);
   }
 
   check(path: string): CommandOutput<'account.check'> {
@@ -104,12 +139,12 @@ export class ClientService {
     );
   }
 
-  withWrites(list: SessionList): SessionList {
-    const sessions = list.sessions.map((session) => {
-      const writes = this.sessions.get(session.id)?.writes;
-      return writes === undefined ? session : { ...session, writes };
-    });
-    return { ...list, sessions };
+  /** Gives each observed session the name of its client, in place of one that changes with its znodes. */
+  withClient(view: SessionView): SessionView {
+    const session = this.sessions.get(view.id);
+    if (session === undefined) return view;
+    const { name, writes, client } = session;
+    return { ...view, name, writes, owner: client.reference };
   }
 
   /** Adds the name of its client to each log entry whose session was observed. */
@@ -122,7 +157,7 @@ export class ClientService {
   }
 
   ended(count: number): { readonly total: number; readonly sessions: readonly EndedSession[] } {
-    const all = this.sessions.ended(this.#source.nowMs()).filter(isListed);
+    const all = this.sessions.ended(this.source.nowMs()).filter(isListed);
     return { total: all.length, sessions: listEnded(all, count) };
   }
 
@@ -130,10 +165,11 @@ export class ClientService {
   update(view: EnsembleView): void {
     this.#view = view;
     this.unobserved.update(view, this.sessions.liveCount);
+    this.requests.update(view, this.unobserved.count);
     this.recovery.update(view);
     this.lanes.locks.flush();
     const { leader, members } = view;
-    const nowMs = this.#source.nowMs();
+    const nowMs = this.source.nowMs();
     if (this.#isChecking || nowMs < this.#checkDueMs || leader === null || !isEnsembleServing(view)) return;
     const silent = members.filter(({ id }) => this.#silentSinceMs(id) !== null).map(({ id }) => id);
     const suspects = this.sessions.live.filter(
@@ -142,10 +178,10 @@ export class ClientService {
     if (suspects.length === 0) return;
     this.#isChecking = true;
     this.#checkDueMs = nowMs + checkPeriodMs;
-    this.#source.run(async () => {
+    this.source.run(async () => {
       try {
         const context = {
-          source: this.#source,
+          source: this.source,
           history: this.sessions,
           view,
           leader,
@@ -166,13 +202,13 @@ export class ClientService {
     const [first, ...others] = expired.filter(({ role }) => role !== 'workload');
     if (first === undefined) return;
     const facts = { sessions: others.length + 1, client: first.name };
-    this.#source.event({ kind: 'sessionsExpired', level: 'warn', member: null, facts });
+    this.source.event({ kind: 'sessionsExpired', level: 'warn', member: null, facts });
   }
 
   /** An embedded member observes its own clients, so nothing is known of them while it does not run. */
   #silentSinceMs(member: number): number | null {
     if (this.#view?.engine === 'zookeeper') return null;
     const reportedAtMs = this.#view?.members.find(({ id }) => id === member)?.reportedAtMs ?? null;
-    return reportedAtMs !== null && this.#source.nowMs() - reportedAtMs > silentMs ? reportedAtMs : null;
+    return reportedAtMs !== null && this.source.nowMs() - reportedAtMs > silentMs ? reportedAtMs : null;
   }
 }

@@ -6,9 +6,13 @@ import type { FaultRecord } from '#api/faults/faults.ts';
 import type { NewEvent } from '#control/supervisor/event-history.ts';
 import type { SessionSource } from '#control/supervisor/query-member.ts';
 import type { StorageReader } from '#features/shared/inspect/storage-reader.ts';
+import type { ClientProcesses } from '../client-processes/process-lookup.ts';
 
 export interface ClientSource {
   nowMs(): number;
+  /** The clock of the members' records. */
+  monotonicMs(): number;
+  readonly processes: ClientProcesses;
   view(): EnsembleView;
   readonly query: SessionSource['query'];
   readonly storage: Pick<StorageReader, 'readLog' | 'searchLog' | 'findInLog'>;

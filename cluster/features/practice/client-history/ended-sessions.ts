@@ -9,6 +9,11 @@ const searchPagesMax = 40;
 /** A smaller difference between the clocks can be the delay of a report. */
 const skewIgnoredMs = 1_000;
 
+interface Expiry {
+  readonly atMs: number;
+  readonly zxid: number | undefined;
+}
+
 interface Context {
   readonly source: ClientSource;
   readonly history: SessionHistory;
@@ -53,7 +58,7 @@ export async function findEndedSessions(
   if (times === null) return [];
   const nowMs = source.nowMs();
   const ends = gone.flatMap((session) => {
-    const atMs = times.get(session.id);
+    const { atMs, zxid } = times.get(session.id) ?? {};
     // Without an entry in the log, an open connection is evidence that the session exists elsewhere.
     if (atMs === undefined && session.connection.closedAtMs === null) return [];
     const kind = atMs === undefined ? 'invalidated' : 'expired';
@@ -61,7 +66,7 @@ export async function findEndedSessions(
     const { openedAtMs, closedAtMs } = session.connection;
     const replacedAtMs =
       openedAtMs < context.replacedAtMs ? Math.max(context.replacedAtMs, closedAtMs ?? 0) : nowMs;
-    return { session, kind, atMs: Math.min(atMs ?? replacedAtMs, nowMs) } as const;
+    return { session, kind, zxid, atMs: Math.min(atMs ?? replacedAtMs, nowMs) } as const;
   });
   return history.end(ends);
 }
@@ -70,12 +75,12 @@ export async function findEndedSessions(
 async function readExpiryTimes(
   { source, view, leader: member }: Context,
   sessions: readonly ObservedSession[],
-): Promise<ReadonlyMap<string, number> | null> {
+): Promise<ReadonlyMap<string, Expiry> | null> {
   const { report, reportedAtMs } = view.members.find(({ id }) => id === member) ?? {};
   const offsetMs = report?.wallMs && reportedAtMs ? report.wallMs - reportedAtMs : 0;
   const skewMs = Math.abs(offsetMs) > skewIgnoredMs ? offsetMs : 0;
   const wanted = new Set(sessions.map(({ id }) => id));
-  const times = new Map<string, number>();
+  const times = new Map<string, Expiry>();
   const filter = logFilter.parse({ operations: ['expireSession', 'closeSession'] });
   let from: number | null = null;
   for (let pages = 0; pages < searchPagesMax && wanted.size > 0; pages += 1) {
@@ -88,8 +93,9 @@ async function readExpiryTimes(
       data: false,
     });
     if (!page.ok) return null;
-    for (const { session, timeMs } of page.value.entries)
-      if (session !== null && timeMs !== null && wanted.delete(session)) times.set(session, timeMs - skewMs);
+    for (const { session, timeMs, zxid } of page.value.entries)
+      if (session !== null && timeMs !== null && wanted.delete(session))
+        times.set(session, { atMs: timeMs - skewMs, zxid: zxid ? Number(zxid) : undefined });
     from = page.value.next;
     if (from === null) break;
   }

@@ -43,6 +43,10 @@ export class EphemeralOwners {
     return take(this.#bySession.get(session) ?? [], countMax);
   }
 
+  countOf(session: string): number {
+    return this.#bySession.get(session)?.size ?? 0;
+  }
+
   add(znode: Ephemeral): void {
     const { path, session } = znode;
     const previous = this.#owners.get(path)?.session;

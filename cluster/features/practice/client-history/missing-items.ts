@@ -133,7 +133,7 @@ export class MissingItems implements HoldingsListener {
       this.#watches.forget(id);
       // A client that closes its session has no use for the watches that it has lost with an earlier connection.
       if (hasReconnected && end?.kind === 'closed') this.discard(({ session }) => session === id);
-      if (role !== 'application' || end === null || end.kind === 'closed') continue;
+      if (role !== 'application' || end === null || end.kind === 'closed' || session.hasQuit) continue;
       const fromMs = Math.min(end.atMs, unserved?.fromMs ?? end.atMs);
       this.#watches.lose(session, { fromMs, owned });
       for (const path of owned) this.#ephemerals.lose(path, { session: id, fromMs });

@@ -7,7 +7,9 @@ import type { ConnectionReport, TrafficReport, WaitStart } from '#engine/observa
 import { WriteCursor, writeKinds } from '#engine/observation/write-records.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { accountMessages as messages } from '#i18n/messages/account.en.ts';
+import type { Client, ClientDirectory } from './client-directory.ts';
 import { type Ephemeral, EphemeralOwners } from './ephemeral-owners.ts';
+import { FiredWatches } from './fired-watches.ts';
 import { hasMissedPromotion } from './lock-holders.ts';
 
 /** The limit applies to the expired and to the closed sessions separately, so that neither displaces the other. */
@@ -17,13 +19,20 @@ const endedKeptMs = 30 * 60_000;
 export interface ObservedSession {
   readonly id: string;
   readonly role: ConnectionReport['role'];
-  name: DisplayText;
+  /** The client as which it has begun. */
+  readonly client: Client;
+  readonly name: DisplayText;
+  readonly openedAtMs: number;
   /** The latest connection, and its member. */
   connection: ConnectionReport;
   member: number;
   writes: number;
   /** The paths that the latest connection of an application watches, with their `watchBits`. */
   readonly watched: Map<string, number>;
+  /** Null until a watch has fired. */
+  fired: FiredWatches | null;
+  /** Its program has exited while nothing was wrong, so its expiry is no failure. */
+  hasQuit: boolean;
   /** The start of the present time without service. */
   unserved: WaitStart | null;
   /** When a fault has cut the links of the latest connection. The client notices that only after a timeout. */
@@ -57,6 +66,14 @@ export interface HoldingsListener {
 
 interface HistoryOptions {
   readonly holdings: HoldingsListener;
+  readonly directory: ClientDirectory;
+  /** Whether the program of a disconnected session has exited while nothing was wrong. */
+  hasQuit(session: ObservedSession): boolean;
+  /** `zxid` is the transaction that has ended the session and deleted its znodes, if that is known. */
+  ended(
+    session: ObservedSession,
+    deleted: { readonly zxid: number | undefined; readonly paths: readonly string[] },
+  ): void;
   /** The time of the last report of a member that has stopped responding, or null. */
   silentSinceMs(member: number): number | null;
   /** When the session has become the first in the queue of the lock, after it had waited there. */
@@ -101,15 +118,18 @@ export class SessionHistory {
     this.get(id) ?? { name: messages.application({ id: hexId(id) }), role: 'application' };
 
   add({ member, atMs, connections, writes }: TrafficReport): void {
-    const sessions = connections.map((connection) => this.#update(member, connection));
+    const sessions = connections.map((connection) => this.#update(connection, { member, atMs }));
     this.#applyWrites(writes, { atMs, isAcknowledged: true });
     for (const { lostReply } of connections)
       if (lostReply !== null) this.#applyWrites(lostReply, { atMs, isAcknowledged: false });
     for (const session of sessions) {
-      const { isClosing, closedAtMs, label } = session.connection;
-      if (session.role === 'application' || session.role === 'example')
-        session.name = label ?? this.ephemerals.nameOf(session.id) ?? session.name;
-      if (isClosing && closedAtMs !== null) this.end([{ session, kind: 'closed', atMs: closedAtMs }]);
+      const { isClosing, closedAtMs, closingZxid: zxid, label } = session.connection;
+      if (session.role === 'application' || session.role === 'example') {
+        const text = label ?? (session.client.ownName === null ? this.ephemerals.nameOf(session.id) : null);
+        if (text !== null && session.end === null)
+          this.#options.directory.named(session, { text, isLabel: label !== null });
+      }
+      if (isClosing && closedAtMs !== null) this.end([{ session, kind: 'closed', atMs: closedAtMs, zxid }]);
     }
   }
 
@@ -159,7 +179,10 @@ export class SessionHistory {
 
   /** Returns the sessions that have ended without a request of their client. */
   end(
-    ends: readonly (Omit<SessionEnd, 'loss'> & { readonly session: ObservedSession })[],
+    ends: readonly (Omit<SessionEnd, 'loss'> & {
+      readonly session: ObservedSession;
+      readonly zxid?: number | undefined;
+    })[],
   ): readonly ObservedSession[] {
     const open = ends.filter(({ session }) => session.end === null);
     // The locks are judged before any znode is removed, because a contender that expires with the holder never held it.
@@ -170,6 +193,7 @@ export class SessionHistory {
         continue;
       }
       noteLost(session, session.connection);
+      session.hasQuit = kind === 'expired' && this.#options.hasQuit(session);
       const silence = kind === 'expired' ? silenceOf(session, atMs) : null;
       session.isSilent = silence !== null;
       session.unserved = silence ?? this.waitOf(session);
@@ -188,11 +212,19 @@ export class SessionHistory {
       if (kept.size > endedSessionsMax) for (const oldest of take(kept.keys(), 1)) kept.delete(oldest);
     }
     this.#options.holdings.ended(owned);
-    for (const { session } of open) session.watched.clear();
-    return open.flatMap(({ session }) => (session.end?.kind === 'closed' ? [] : session));
+    for (const { session, zxid } of open) {
+      session.watched.clear();
+      session.fired = null;
+      this.#options.ended(session, { zxid, paths: owned.get(session) ?? [] });
+      this.#options.directory.ended(session);
+    }
+    return open.flatMap(({ session }) => (session.end?.kind === 'closed' || session.hasQuit ? [] : session));
   }
 
-  #update(member: number, connection: ConnectionReport): ObservedSession {
+  #update(
+    connection: ConnectionReport,
+    { member, atMs }: Pick<TrafficReport, 'member' | 'atMs'>,
+  ): ObservedSession {
     const { waited, waiting, closedAtMs, openedAtMs, address } = connection;
     const known = this.get(connection.session);
     // A rebuilt ensemble can assign an id again.
@@ -225,6 +257,8 @@ export class SessionHistory {
     }
     if (closedAtMs !== null && !connection.isClosing) noteLost(session, connection);
     this.#applyWatches(session, connection.watchChanges);
+    if (connection.fired !== undefined) session.fired ??= new FiredWatches();
+    session.fired?.add(connection, atMs);
     if (waited !== null) this.#options.interrupted({ ...waited, session, move: null });
     session.member = member;
     session.connection = {
@@ -232,6 +266,7 @@ export class SessionHistory {
       label: connection.label ?? current.label,
       password: current.password,
       watchChanges: [],
+      fired: [],
       lostReply: null,
     };
     session.unserved = sinceCut(session, start);
@@ -256,11 +291,18 @@ export class SessionHistory {
     // The received array is a view of a larger buffer.
     const connection = { ...report, password: new Uint8Array(report.password) };
     const { session: id, role } = connection;
-    const name = messages[role]({ id: hexId(id) });
-    const session = {
+    const { directory } = this.#options;
+    const client = directory.create(role, id, connection.openedAtMs);
+    const session: ObservedSession = {
       id,
       role,
-      name,
+      client,
+      get name() {
+        return client.name;
+      },
+      openedAtMs: connection.openedAtMs,
+      fired: null,
+      hasQuit: false,
       connection,
       member,
       writes: 0,
@@ -271,6 +313,7 @@ export class SessionHistory {
       end: null,
     };
     this.#live.set(id, session);
+    directory.opened(session);
     this.#options.connected(session);
     return session;
   }

@@ -6,6 +6,7 @@ import { assert } from '#base/assert.ts';
 import type { Stop } from '#base/scope.ts';
 import type { MemberRecord } from '#control/supervisor/ensemble-file.ts';
 import type { LinkDependencies } from '#engine/fault-injection/faulty-link.ts';
+import { machineMonotonicMs } from '#engine/member/protocol/member-messages.ts';
 import { TrafficObserver } from '#engine/observation/traffic-observer.ts';
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';
 import { createClock } from '#engine/runtime/clock.ts';
@@ -40,7 +41,10 @@ export class ServerNetwork {
     for (const { id } of members) {
       this.#clients.set(
         id,
-        new ClientLinks(dependencies, new TrafficObserver({ member: id, nowMs: Date.now, send })),
+        new ClientLinks(
+          dependencies,
+          new TrafficObserver({ member: id, nowMs: Date.now, monotonicMs: machineMonotonicMs, send }),
+        ),
       );
       for (const to of this.#peersOf(id))
         this.#links.set(`${id}>${to}`, new PeerLink(dependencies, () => this.#resetConnections(id, to)));

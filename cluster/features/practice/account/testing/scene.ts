@@ -39,7 +39,11 @@ export class Scene {
   /** The last transaction of term 2 in the history of term 3. Null if the logs do not show it. */
   keptCounter: number | null = 1_000;
   readonly emitted: NewEvent[] = [];
+  /** The process at each client address. */
+  readonly owners = new Map<string, { readonly pid: number; readonly program: string }>();
+  readonly exitedPids: number[] = [];
   suspendedPid = 0;
+  expiryZxid: string | null = null;
   faultId = 'f1';
   isTimingOut = false;
   isVolumeFull = false;
@@ -57,6 +61,10 @@ export class Scene {
   readonly #source: Omit<AccountSource, 'isDrill'> = {
     nowMs: () => this.nowMs,
     monotonicMs: () => this.nowMs,
+    processes: {
+      ownerOf: async (address) => this.owners.get(address) ?? null,
+      hasExited: (pid) => this.exitedPids.includes(pid),
+    },
     view: () => this.view,
     event: (event) => this.emitted.push(event),
     run: (task) => this.#tasks.push(task()),
@@ -85,7 +93,11 @@ export class Scene {
       searchLog: async () =>
         ok({
           next: null,
-          entries: [...this.#expiries].map(([session, timeMs]) => ({ session, timeMs })),
+          entries: [...this.#expiries].map(([session, timeMs]) => ({
+            session,
+            timeMs,
+            zxid: this.expiryZxid,
+          })),
         } as never),
     },
     isSuspended: (pid) => pid === this.suspendedPid,

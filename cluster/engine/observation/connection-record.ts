@@ -1,0 +1,101 @@
+/** Turns the handshake, the logins, the notifications and the end of one connection into rows of the record. */
+
+import { int32At } from '#base/frames.ts';
+import type { WatchEvent } from '#engine/store/records.ts';
+import { resumedSessionId, type ServerHello } from '#engine/store/wire/connect-client.ts';
+import { reservedXids } from '#engine/store/wire/opcodes.ts';
+import { type Exchange, eventExchange, zxidAt } from './exchange.ts';
+import type { PendingRequest } from './pending-requests.ts';
+import {
+  ConnectionRequests,
+  type Reply,
+  type RequestOrigin,
+  type RequestRecorder,
+} from './request-recorder.ts';
+
+const loginsMax = 1_000;
+
+export class ConnectionRecord {
+  /** When the latest bytes of the client have arrived. */
+  receivedMs = 0;
+  /** The highest zxid that the client has seen. */
+  seenZxid = 0;
+  readonly #requests: ConnectionRequests;
+  readonly #monotonicMs: () => number;
+  /** The connect request, until it has its response. */
+  #handshake: Exchange | null = null;
+  readonly #logins: PendingRequest[] = [];
+
+  constructor(recorder: RequestRecorder, origin: () => RequestOrigin) {
+    this.#requests = new ConnectionRequests(recorder, origin);
+    this.#monotonicMs = recorder.monotonicMs;
+  }
+
+  arrived(): void {
+    this.receivedMs = this.#monotonicMs();
+  }
+
+  connecting(frame: Uint8Array): void {
+    const operation = resumedSessionId(frame) === null ? 'createSession' : 'reconnect';
+    this.#handshake = { ...eventExchange(operation, 'refused', this.receivedMs), requestBytes: frame.length };
+    // The zxid follows the version of the protocol.
+    this.seenZxid = zxidAt(frame, 4);
+  }
+
+  /** `hello` is null if the response is malformed. */
+  connected(hello: ServerHello | null, replyBytes: number): void {
+    const result = hello === null ? 'refused' : hello.timeoutMs > 0 ? 'ok' : 'sessionExpired';
+    this.#endHandshake({ result, replyBytes, ...(hello?.readOnly && { detail: 'readOnly' }) });
+  }
+
+  loggingIn(request: PendingRequest): void {
+    if (this.#logins.length < loginsMax) this.#logins.push(request);
+  }
+
+  answered(request: PendingRequest, reply: Reply): void {
+    const zxid = zxidAt(reply.bytes, reply.at + 4);
+    // Restored watches can still fire for changes that the reply to `setWatches` includes.
+    if (zxid > this.seenZxid && int32At(reply.bytes, reply.at) !== reservedXids.setWatches)
+      this.seenZxid = zxid;
+    this.#requests.answered(request, reply);
+  }
+
+  /** The reply to a ping or a login. */
+  answeredOutOfOrder(xid: number, reply: Reply): void {
+    if (xid === reservedXids.ping) this.#requests.pinged();
+    const index = this.#logins.findIndex(({ bytes, start }) => int32At(bytes, start) === xid);
+    for (const login of index < 0 ? [] : this.#logins.splice(index, 1)) this.#requests.answered(login, reply);
+  }
+
+  notified({ kind, path }: WatchEvent, reply: Reply): void {
+    const zxid = zxidAt(reply.bytes, reply.at + 4);
+    this.#requests.add({
+      operation: 'notification',
+      path,
+      watch: false,
+      result: kind,
+      atMs: this.#monotonicMs(),
+      durationMs: 0,
+      requestBytes: 0,
+      replyBytes: reply.size,
+      ...(zxid > 0 ? { zxid } : { afterZxid: this.seenZxid }),
+    });
+  }
+
+  /** `oldest` is the first request that has no reply. */
+  closed(oldest: PendingRequest | null, { isExpected }: { readonly isExpected: boolean }): void {
+    const wasOpen = this.#handshake === null;
+    this.#endHandshake({});
+    for (const login of this.#logins.splice(0)) this.#requests.abandoned(login);
+    for (let request = oldest; request !== null; request = request.next) this.#requests.abandoned(request);
+    if (wasOpen && !isExpected)
+      this.#requests.add(eventExchange('disconnect', 'dropped', this.#monotonicMs()));
+  }
+
+  #endHandshake(outcome: Partial<Exchange>): void {
+    if (this.#handshake === null) return;
+    const durationMs = this.#monotonicMs() - this.#handshake.atMs;
+    this.#requests.add({ ...this.#handshake, durationMs, ...outcome });
+    this.#handshake = null;
+  }
+}
