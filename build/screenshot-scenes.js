@@ -113,14 +113,25 @@ export const scenes = {
       await page.waitForTimeout(400);
     },
   },
-  sessions: {
-    hash: '#/sessions',
+  clients: { hash: '#/clients' },
+  client: {
+    hash: '#/clients',
     prepare: async (page) => {
-      await page.getByRole('row').nth(1).click();
-      await page.waitForTimeout(600);
+      await page
+        .getByRole('row', { name: /connected|已连接/ })
+        .first()
+        .click();
+      await page.waitForTimeout(1_000);
     },
   },
-  watches: { hash: '#/sessions?watches=' },
+  trace: {
+    hash: '#/clients/requests',
+    prepare: async (page) => {
+      await page.getByRole('gridcell', { name: 'setData' }).first().click();
+      await page.waitForTimeout(3_000);
+    },
+  },
+  watches: { hash: '#/clients/watches' },
   drills: { hash: '#/drills' },
   lesson: { hash: '#/lab/data-directory/course' },
   catalogue: { hash: '#/drills/catalogue' },

@@ -34,7 +34,10 @@ export const campaignsKind: StoredKind = {
 /** Format 1 has these hidden charts although the user has not chosen them. */
 const formerDefaultCharts = 'entries,forwarded,connections';
 
-export function withPresentSettings(settings: unknown): unknown {
+export const withPresentSettings = (settings: unknown): unknown =>
+  withClientsShortcut(withChosenCharts(settings));
+
+function withChosenCharts(settings: unknown): unknown {
   return changeMapping(settings, ({ metrics, ...others }) => {
     if (metrics === undefined) return others;
     const isDefault = isMapping(metrics) && String(metrics['hidden']) === formerDefaultCharts;
@@ -42,9 +45,17 @@ export function withPresentSettings(settings: unknown): unknown {
   });
 }
 
+/** Up to format 2, the Clients screen is named `sessions`. */
+export function withClientsShortcut(settings: unknown): unknown {
+  if (!isMapping(settings) || !isMapping(settings['shortcuts'])) return settings;
+  const { 'go.sessions': keys, ...others } = settings['shortcuts'];
+  return keys === undefined ? settings : { ...settings, shortcuts: { ...others, 'go.clients': keys } };
+}
+
 export const preferencesKind: StoredKind = {
   migrations: [
-    (file) => changeMapping(file, (it) => ({ ...it, settings: withPresentSettings(it['settings']) })),
+    (file) => changeMapping(file, (it) => ({ ...it, settings: withChosenCharts(it['settings']) })),
+    (file) => changeMapping(file, (it) => ({ ...it, settings: withClientsShortcut(it['settings']) })),
   ],
 };
 

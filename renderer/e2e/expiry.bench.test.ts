@@ -23,8 +23,11 @@ it('has no long task while 1,000 sessions expire together', async () => {
   const { longestMs } = await measurePage({ browser: await live.launchBrowser(), page }, async () => {
     await live.muster('fault', 'inject', 'clientLinks', 'all', 'mode=cut', 'clients=1');
     await page.getByRole('definition').getByText(sessions.toLocaleString('en'), { exact: true }).waitFor();
-    await goTo(page, '#/sessions');
-    await page.getByRole('heading', { name: /Recently ended sessions \(1,?000\)/ }).waitFor();
+    await goTo(page, '#/clients');
+    await page
+      .getByRole('row', { name: /1 ended after/ })
+      .first()
+      .waitFor();
   });
   await live.muster('fault', 'heal');
   console.log(`The longest task took ${longestMs.toFixed(1)} ms.`);

@@ -99,12 +99,12 @@ describe.skipIf(!hasChromium)('large lists', () => {
   });
 
   it('virtualizes, sorts and searches 10,000 sessions', { tags: ['exhaustive'] }, async () => {
-    await goTo(page, '#/sessions');
+    await goTo(page, '#/clients');
     await page.getByText('10,000 sessions').waitFor();
     expect(await maxRenderedRows(page, 'grid')).toBeLessThan(100);
     await page.getByRole('columnheader', { name: 'Ephemerals' }).getByRole('button').click();
     await page
-      .getByRole('searchbox', { name: 'Search by name, ID, address or identity' })
+      .getByRole('searchbox', { name: 'Search by name, program, pid or session' })
       .fill('0x10000270f');
     await page.getByRole('row', { name: /0x10000270f/ }).waitFor();
   });

@@ -116,7 +116,7 @@ describe('console performance', () => {
 
   it('scrolls through ten thousand sessions', async () => {
     site.server.responses.set('session.list', sessionList(10_000));
-    await open('#/sessions');
+    await open('#/clients');
     await page.getByText('10,000 sessions').waitFor();
     const { perFrameMs } = await measurePage({ browser, page }, () => scroll('grid'));
     checkBudget('10,000 sessions: CPU time per frame', perFrameMs, { budget: 200, unit: 'ms' });

@@ -7,6 +7,8 @@ import { sizeText } from '#base/size-text.ts';
 export interface NumberFormats {
   /** `12,345` */
   count(value: number): string;
+  /** Events per second: `0.3`, `12,345` */
+  rate(perSecond: number): string;
   /** `1.5 MiB` */
   bytes(value: number): string;
   /** `0.42 ms`, `3.1 s`, `2 h 5 min` */
@@ -23,10 +25,12 @@ const chineseUnits: UnitNames = { s: '秒', min: '分钟', h: '小时', d: '天'
 export function numberFormats(language: string): NumberFormats {
   const units = language.startsWith('zh') ? chineseUnits : {};
   const integer = new Intl.NumberFormat(language, { maximumFractionDigits: 0 });
+  const tenths = new Intl.NumberFormat(language, { maximumFractionDigits: 1 });
   const format = (parts: ReturnType<typeof durationParts>, names: UnitNames) =>
     parts.map(([value, unit]) => `${value} ${names[unit] ?? unit}`).join(' ');
   return {
     count: (value) => integer.format(value),
+    rate: (perSecond) => (perSecond < 10 ? tenths : integer).format(perSecond),
     bytes: sizeText,
     // Latencies have the symbols `ms` and `s` in every language.
     duration: (valueMs) => format(durationParts(valueMs), valueMs < 60_000 ? {} : units),

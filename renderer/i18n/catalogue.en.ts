@@ -1,6 +1,7 @@
 /** Combines the English UI messages of all areas. */
 
 import { en as backups } from './messages/backups.en.ts';
+import { en as clients } from './messages/clients.en.ts';
 import { en as connect } from './messages/connect.en.ts';
 import { en as connections } from './messages/connections.en.ts';
 import { en as copies } from './messages/copies.en.ts';
@@ -43,6 +44,7 @@ import { en as zookeeperTerms } from './messages/zookeeper-terms.en.ts';
 export const en = {
   ...backups,
   ...drillPanel,
+  ...clients,
   ...connect,
   ...connections,
   ...copies,

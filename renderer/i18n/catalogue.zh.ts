@@ -1,6 +1,7 @@
 /** Combines the Simplified Chinese UI messages of all areas. */
 
 import { zh as backups } from './messages/backups.zh.ts';
+import { zh as clients } from './messages/clients.zh.ts';
 import { zh as connect } from './messages/connect.zh.ts';
 import { zh as connections } from './messages/connections.zh.ts';
 import { zh as copies } from './messages/copies.zh.ts';
@@ -43,6 +44,7 @@ import { zh as zookeeperTerms } from './messages/zookeeper-terms.zh.ts';
 export const zh = {
   ...backups,
   ...drillPanel,
+  ...clients,
   ...connect,
   ...connections,
   ...copies,

@@ -13,12 +13,13 @@ import type { AppState } from './state.ts';
  * - `members`: processes, faults and replay.
  * - `log`: locating a transaction in the Raft log.
  * - `sessions`: other clients' sessions.
+ * - `requests`: the record of their requests.
  * - `past`: znode history.
  * - `copies`: backups and point-in-time restore.
  * - `client`: a session with identities and watches.
  * - `owner`: access that bypasses ACLs.
  */
-export type Ability = 'members' | 'log' | 'sessions' | 'past' | 'copies' | 'client' | 'owner';
+export type Ability = 'members' | 'log' | 'sessions' | 'requests' | 'past' | 'copies' | 'client' | 'owner';
 
 interface Abilities {
   readonly screens: readonly Screen[];
@@ -29,7 +30,7 @@ interface Abilities {
 const managed: Abilities = {
   screens: screenNames,
   settings: settingsSectionNames,
-  can: new Set<Ability>(['members', 'log', 'sessions', 'past', 'copies', 'client', 'owner']),
+  can: new Set<Ability>(['members', 'log', 'sessions', 'requests', 'past', 'copies', 'client', 'owner']),
 };
 
 const without = (base: Abilities, ...omitted: readonly Screen[]): Abilities => ({
@@ -48,7 +49,7 @@ const abilities: Readonly<Record<ConsolePurpose, Abilities>> = {
       'overview',
       'znodes',
       'logs',
-      'sessions',
+      'clients',
       'metrics',
       'lab',
       'diagnose',

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { lessonNames } from '#drills/course/lessons.ts';
+import { withClientsShortcut } from '#migrations/home.ts';
 import { isAnnounced } from '#verify/e2e/testing/announced-changes.ts';
 import { readList, unpackHome } from '#verify/e2e/testing/released-home.ts';
 import { parsePlaces } from './places.ts';
@@ -30,7 +31,9 @@ describe.each(['5648160c', '1cc8c8a0', '995096af', '55281a1b', '943dcd8e'] as co
       );
       // These settings have no effect.
       const { drillOpen: _drill, timelineOpen: _timeline, tourSeen: _tour, ...effective } = settings;
-      expect(parsePreferences(settings)).toMatchObject(effective);
+      const { 'go.sessions': clientsKeys, ...kept } = effective.shortcuts;
+      const shortcuts = { ...kept, 'go.clients': clientsKeys };
+      expect(parsePreferences(withClientsShortcut(settings))).toMatchObject({ ...effective, shortcuts });
       expect(parsePlaces({ favourites: favourites.drills, recent: recent.drills })).toEqual({
         favourites: [{ path: '/config', name: 'Configuration' }],
         recent: ['/config/locked'],

@@ -2,6 +2,7 @@
 
 import { engineName } from '#api/engine/engine-schemas.ts';
 import type { EngineName } from '#api/engine/engines.ts';
+import { type ClientsRoute, clientsAddress, parseClientsRoute } from './clients-route.ts';
 import { emptyLogCriteria, type LogCriteria, logCriteriaParams, parseLogCriteria } from './log-criteria.ts';
 
 /** Least invasive first: restart members, change membership, force quorum recovery, rebuild from a backup. */
@@ -36,8 +37,7 @@ export type Route =
     }
   /** Process logs; `log` is the Raft log. */
   | { readonly screen: 'logs'; readonly member: number | null }
-  /** `watches` lists the watches whose path contains this text. */
-  | { readonly screen: 'sessions'; readonly session: string | null; readonly watches?: string }
+  | ClientsRoute
   | { readonly screen: 'metrics' }
   | { readonly screen: 'faults'; readonly part: FaultsPart }
   /** A drill, a finished run, or the course if both are null. `at` replays the run from that time. */
@@ -95,7 +95,7 @@ export const entryRoutes: { readonly [Name in Screen]: Extract<Route, { readonly
   znodes: { screen: 'znodes', path: '/' },
   log: { screen: 'log', index: null, member: null },
   logs: { screen: 'logs', member: null },
-  sessions: { screen: 'sessions', session: null },
+  clients: { screen: 'clients', part: 'list' },
   metrics: { screen: 'metrics' },
   connect: { screen: 'connect', part: 'words' },
   drills: { screen: 'drills', drill: null, run: null },
@@ -131,10 +131,8 @@ export function parseRoute(hash: string): Route {
     }
     case 'logs':
       return { screen, member: parsePositive(search.get('member')) };
-    case 'sessions': {
-      const watches = search.get('watches');
-      return { screen, session: rest[0] ?? null, ...(watches === null ? {} : { watches }) };
-    }
+    case 'clients':
+      return parseClientsRoute(rest[0], search);
     case 'drills':
       return {
         ...drillsRoute(rest),
@@ -203,8 +201,10 @@ export function routeHash(route: Route): string {
       return `#/log${query({ index: route.index, member: route.member, ...logCriteriaParams(route.question ?? emptyLogCriteria) })}`;
     case 'logs':
       return `#/logs${query({ member: route.member })}`;
-    case 'sessions':
-      return `#/sessions${pathSegment(route.session)}${query({ watches: route.watches ?? null })}`;
+    case 'clients': {
+      const { page, params } = clientsAddress(route);
+      return `#/clients${pathSegment(page)}${query(params)}`;
+    }
     case 'drills':
       if ('part' in route)
         return `#/drills/${route.part}${route.part === 'files' ? pathSegment(route.file) : ''}`;

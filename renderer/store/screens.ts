@@ -28,7 +28,7 @@ interface ScreenRow {
 export const screens: Readonly<Record<Screen, ScreenRow>> = {
   overview: { label: 'nav.overview', place: 'ensemble', keys: 'g o', events: 'hidden' },
   znodes: { label: 'nav.znodes', place: 'ensemble', keys: 'g z', events: 'hidden' },
-  sessions: { label: 'nav.sessions', place: 'znodes', keys: 'g e', events: 'collapsed' },
+  clients: { label: 'nav.clients', place: 'ensemble', keys: 'g e', events: 'collapsed' },
   logs: {
     label: 'nav.logs',
     groupLabel: 'nav.allLogs',

@@ -8,7 +8,7 @@ const pagesByScreen: Readonly<Record<Screen, readonly string[]>> = {
   znodes: ['', '/zookeeper'],
   log: [''],
   logs: [''],
-  sessions: [''],
+  clients: ['', '/requests', '/requests?by=client-path-operation-result', '/watches'],
   metrics: [''],
   faults: ['', '/links', '/schedule', '/history'],
   drills: ['', '/catalogue', '/D01', '/history', '/campaigns', '/files'],

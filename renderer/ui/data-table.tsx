@@ -47,6 +47,8 @@ export interface DataTableProps<Row> {
     readonly onVisible: (first: number, last: number) => void;
   };
   readonly keyOf: (row: Row) => string;
+  /** A note replaces the cells of its row, and spans all columns. */
+  readonly noteOf?: (row: Row) => ReactNode;
   readonly selected?: string | null;
   readonly onOpen?: (row: Row) => void;
   readonly sorting?: Sorting;
@@ -104,6 +106,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
               id={`${id}-${index}`}
               row={row}
               columns={props.columns}
+              note={props.noteOf?.(row) ?? null}
               number={index + 2}
               selected={key === props.selected}
               active={index === active}
@@ -153,6 +156,7 @@ function TableRow<Row>(props: {
   readonly id: string;
   readonly row: Row;
   readonly columns: readonly Column<Row>[];
+  readonly note: ReactNode;
   /** 1-based, counting the header row. */
   readonly number: number;
   readonly selected: boolean;
@@ -160,6 +164,9 @@ function TableRow<Row>(props: {
   readonly style: CSSProperties;
   readonly onOpen: (() => void) | undefined;
 }) {
+  const { note } = props;
+  const cells: readonly Omit<Column<Row>, 'label' | 'track'>[] =
+    note === null ? props.columns : [{ key: 'note', cell: () => note }];
   return (
     // biome-ignore lint/a11y/useFocusableInteractive: the grid uses aria-activedescendant.
     // biome-ignore lint/a11y/useKeyWithClickEvents: the grid handles keyboard input.
@@ -172,20 +179,25 @@ function TableRow<Row>(props: {
       onClick={props.onOpen}
       className={classNames(
         'absolute inset-x-0 grid min-w-fit items-center border-b border-line px-3',
-        props.selected ? 'bg-accent-soft' : 'hover:bg-hover',
+        props.selected ? 'bg-accent-soft' : note === null ? 'hover:bg-hover' : 'bg-warn-soft',
         props.onOpen !== undefined && 'cursor-pointer',
         props.active &&
           'group-focus-visible:outline-2 group-focus-visible:-outline-offset-2 group-focus-visible:outline-accent',
       )}
       style={props.style}
     >
-      {props.columns.map(({ key, align, cell }) => (
+      {cells.map(({ key, align, cell }) => (
         // biome-ignore lint/a11y/useFocusableInteractive: the grid itself has the focus.
         // biome-ignore lint/a11y/useSemanticElements: part of a virtualized grid.
         <div
           key={key}
           role="gridcell"
-          className={classNames('truncate pr-4 last:pr-0', align === 'end' && 'text-right')}
+          aria-colspan={note === null ? undefined : props.columns.length}
+          className={classNames(
+            'truncate pr-4 last:pr-0',
+            align === 'end' && 'text-right',
+            note !== null && 'col-span-full',
+          )}
         >
           {cell(props.row)}
         </div>

@@ -209,7 +209,13 @@ forReleases(
       const response = await fetch(`${url}preferences`, request);
       // These versions stored their default choice of charts, which now follows the cluster.
       const metrics = { ...settings.metrics, hidden: null };
-      expect(await response.json()).toMatchObject({ settings: { ...settings, metrics }, favourites, recent });
+      const { 'go.sessions': clientsKeys, ...kept } = settings.shortcuts;
+      const shortcuts = { ...kept, 'go.clients': clientsKeys };
+      expect(await response.json()).toMatchObject({
+        settings: { ...settings, metrics, shortcuts },
+        favourites,
+        recent,
+      });
     });
 
     it('keeps every route of the admin port', async () => {

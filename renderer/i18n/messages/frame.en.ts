@@ -22,7 +22,7 @@ export const en = {
   'nav.znodes': 'Znodes',
   'nav.log': 'Raft log',
   'nav.logs': 'Process logs',
-  'nav.sessions': 'Sessions',
+  'nav.clients': 'Clients',
   'nav.metrics': 'Metrics',
   'nav.faults': 'Faults',
   'nav.drills': 'Drills',

@@ -25,7 +25,7 @@ export const zh = {
   'nav.znodes': 'Znode',
   'nav.log': 'Raft 日志',
   'nav.logs': '进程日志',
-  'nav.sessions': '会话',
+  'nav.clients': '客户端',
   'nav.metrics': '指标',
   'nav.faults': '故障',
   'nav.drills': '演练',

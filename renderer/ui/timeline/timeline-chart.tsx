@@ -58,6 +58,8 @@ export function TimelineChart(props: {
   readonly clock: (atMs: number) => string;
   readonly cursor?: LaneCursor | undefined;
   readonly zoom?: LaneZoom;
+  /** The address to which the name of a lane leads. */
+  readonly linkOf?: ((laneKey: string) => string | null) | undefined;
   /** Called for a click on a mark, in a chart without a cursor. */
   readonly onMark?: (atMs: number) => void;
 }) {
@@ -79,7 +81,7 @@ export function TimelineChart(props: {
     <figure aria-label={props.label} className="ln" style={{ '--mark-rows': markRows } as CSSProperties}>
       <LaneStyle />
       <div aria-hidden className="ln-names">
-        {drawNames(element, data)}
+        {drawNames(withLinks(props.linkOf), data)}
       </div>
       <div
         ref={track}
@@ -105,6 +107,16 @@ export function TimelineChart(props: {
       <TextForm data={data} clock={clock} />
     </figure>
   );
+}
+
+/** The names are hidden from screen readers, so their links are no stops of the Tab key. */
+function withLinks(linkOf: ((laneKey: string) => string | null) | undefined): CreateElement<ReactNode> {
+  return (tag, attributes, ...children) => {
+    const href = attributes.key === undefined ? null : (linkOf?.(String(attributes.key)) ?? null);
+    if (href === null) return element(tag, attributes, ...children);
+    const className = `${attributes.className} hover:underline`;
+    return createElement('a', { ...attributes, className, href, tabIndex: -1 }, ...children);
+  };
 }
 
 /** React adds the style sheet to the page only once. */

@@ -17,7 +17,7 @@ const ClientFaultForm = lazy(async () => ({
 interface Client {
   /** A session id or a path. */
   readonly target: string;
-  readonly name?: string;
+  readonly name?: string | undefined;
 }
 
 export function useClientFault() {
@@ -53,11 +53,11 @@ export function useClientFault() {
     </DialogBoundary>
   );
   /** Only the local ensemble has this button. */
-  const button = (target: string, label: string) =>
+  const button = (target: string, label: string, name?: string) =>
     isPractice && (
-      <Button changes onClick={({ currentTarget }) => open({ target }, currentTarget)}>
+      <Button changes onClick={({ currentTarget }) => open({ target, name }, currentTarget)}>
         {label}
       </Button>
     );
-  return { open, button, dialog };
+  return { button, dialog };
 }

@@ -43,10 +43,7 @@ export const screenViews: Readonly<Record<Screen, ScreenView>> = {
   overview: { icon: Orbit, component: OverviewScreen },
   faults: view(Zap, async () => (await import('../faults-screen/faults-screen.tsx')).FaultsScreen),
   znodes: view(FolderTree, async () => (await import('../znodes-screen/znodes-screen.tsx')).ZnodesScreen),
-  sessions: view(
-    Users,
-    async () => (await import('../znodes-screen/sessions/sessions-screen.tsx')).SessionsScreen,
-  ),
+  clients: view(Users, async () => (await import('../clients-screen/clients-screen.tsx')).ClientsScreen),
   logs: view(
     ScrollText,
     async () => (await import('../logs-screen/process-logs/process-logs-screen.tsx')).ProcessLogsScreen,

@@ -1,8 +1,6 @@
-/** The tabs of a local ensemble's Overview: its members, the clients of a failure and the workload. */
+/** The tabs of a local ensemble's Overview: its members and the workload. */
 import { Plus } from 'lucide-react';
 import { lazy, type ReactNode, Suspense, useRef, useState } from 'react';
-import type { FailureAccount } from '#api/history/accounts.ts';
-import { clientOutcomes } from '#api/timeline/story.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectEnsemble, selectIsLive, selectIsPractice } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
@@ -10,12 +8,9 @@ import { Button } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { EvidenceMenu } from '../drills-screen/evidence-menu.tsx';
 import { useUnavailableReason } from '../shared/capabilities/use-capability.ts';
-import { selectFailures } from '../shared/commands/use-failures.ts';
 import { ReplayState } from '../shared/replay/replay-view.tsx';
 import type { Replay } from '../shared/replay/use-replay.ts';
 import type { FailureTimeline } from '../shared/timeline/use-timeline.ts';
-import { ClientTable } from './experiments/client-table.tsx';
-import { periodOf } from './experiments/use-shown-failure.ts';
 import { LazyChangeDialog } from './lazy-dialogs.tsx';
 import { LazyWorkload } from './lazy-workload.tsx';
 import { MemberTable } from './member-table.tsx';
@@ -30,16 +25,13 @@ const reservedClientLanes = 3;
 
 export function LocalTabs(props: {
   readonly replay: Replay;
-  readonly failure: FailureAccount | undefined;
   readonly fitted: FailureTimeline;
   /** Above a drill's terminal, the account is a tab, and the tabs fill their column. */
   readonly account: ReactNode;
 }) {
   const t = useTranslate();
-  const { replay, failure, fitted } = props;
-  const failures = useSelect(selectFailures);
+  const { replay, fitted } = props;
   const isDrill = useSelect(({ run }) => run.facts?.purpose === 'drill');
-  const outcomes = failure && fitted.lanes ? clientOutcomes(fitted.lanes, periodOf(failure, failures)) : [];
   const isPractice = useSelect(selectIsPractice);
   const live = useSelect(selectIsLive);
   const memberCount = useSelect((state) => selectEnsemble(state)?.members.length ?? 0);
@@ -59,11 +51,6 @@ export function LocalTabs(props: {
       </ReplayState>
     ),
     tools: isLive && <MemberTools />,
-  };
-  const clients = {
-    value: 'clients',
-    label: t('table.clients'),
-    content: <ClientTable account={failure?.account} outcomes={outcomes} />,
   };
   const workload = {
     value: 'workload',
@@ -87,9 +74,7 @@ export function LocalTabs(props: {
     <OverviewTabs
       replay={replay}
       fitted={fitted}
-      tables={
-        isPractice ? [members, clients, workload] : isDrill ? [...account, members, workload] : [members]
-      }
+      tables={isPractice ? [members, workload] : isDrill ? [...account, members, workload] : [members]}
       laneCount={1 + memberCount + (isPractice ? reservedClientLanes : 1)}
       tools={isDrill && isLive && <EvidenceMenu />}
       isFilling={account.length > 0}

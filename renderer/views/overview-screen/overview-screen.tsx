@@ -69,7 +69,6 @@ function Overview() {
         {isCompact && <CompactPicture fitted={fitted} />}
         <LocalTabs
           replay={replay}
-          failure={account.shown}
           fitted={fitted}
           account={isCompact && <LocalAccount account={account} fitted={fitted} isReadOnly />}
         />

@@ -4,10 +4,11 @@ import { useEffect } from 'react';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { hexId } from '#base/ids.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
+import { clientRoute } from '#renderer/store/clients-route.ts';
 import { selectQuery } from '#renderer/store/queries.ts';
+import { routeHash } from '#renderer/store/route.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
-import { useClientFault } from '../faults-screen/use-client-fault.tsx';
 import { useQuery } from '../shared/commands/use-query.ts';
 import { clientPosition, type MemberPositions } from './ring-geometry.ts';
 import { useRovingFocus } from './use-roving-focus.ts';
@@ -25,7 +26,6 @@ export function RingClients({
 }) {
   const t = useTranslate();
   const localize = useLocalize();
-  const fault = useClientFault();
   const groups = useClients(ensemble).filter(({ member }) =>
     ensemble.members.some(({ id }) => id === member),
   );
@@ -51,20 +51,16 @@ export function RingClients({
         });
         const served = role === 'application' ? 'bg-accent' : role === 'example' ? 'bg-ok' : 'bg-ink-3';
         return (
-          <button
+          <a
             key={session}
-            type="button"
-            aria-haspopup="dialog"
+            href={routeHash(clientRoute(hexId(session)))}
             {...focus.item(session)}
-            onClick={({ currentTarget }) =>
-              fault.open({ target: hexId(session), name: localize(name) }, currentTarget)
-            }
             aria-label={label}
             title={label}
             style={styleAt(member, slot)}
             className={classNames(
               placed,
-              'z-10 cursor-pointer after:absolute after:-inset-1 hover:outline-2 hover:outline-accent',
+              'z-10 after:absolute after:-inset-1 hover:outline-2 hover:outline-accent',
               role === 'application' || role === 'example' ? 'size-3 rounded-xs' : 'size-2.5 rounded-full',
               isServed ? served : isSlow ? 'bg-warn' : 'border-2 border-bad bg-surface',
             )}
@@ -90,7 +86,6 @@ export function RingClients({
             +{total - shownOf(total)}
           </span>
         ))}
-      {fault.dialog}
     </div>
   );
 }

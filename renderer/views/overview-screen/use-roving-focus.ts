@@ -1,9 +1,9 @@
-/** Makes a group of buttons one stop of the Tab key. The arrow keys, Home and End move the focus among them. */
+/** Makes a group of controls one stop of the Tab key. The arrow keys, Home and End move the focus among them. */
 import { type KeyboardEvent, useRef, useState } from 'react';
 
 const steps: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
-/** The group consists of the buttons that open a popup. `first` is its stop until one of them had the focus. */
+/** The group consists of its links and its buttons that open a popup. `first` is its stop until one of them had the focus. */
 export function useRovingFocus<Key>(keys: readonly Key[], first?: Key) {
   const ref = useRef<HTMLDivElement>(null);
   const [focused, setFocused] = useState<Key>();
@@ -11,14 +11,14 @@ export function useRovingFocus<Key>(keys: readonly Key[], first?: Key) {
 
   /** Runs in the capture phase, before an arrow key can open a menu. Ignores events from portals. */
   function onKeyDownCapture(event: KeyboardEvent): void {
-    const buttons = [...(ref.current?.querySelectorAll<HTMLButtonElement>('button[aria-haspopup]') ?? [])];
-    const index = buttons.indexOf(event.target as HTMLButtonElement);
+    const controls = [...(ref.current?.querySelectorAll<HTMLElement>('a, button[aria-haspopup]') ?? [])];
+    const index = controls.indexOf(event.target as HTMLElement);
     const step = steps[event.key];
-    const next = event.key === 'Home' ? 0 : event.key === 'End' ? buttons.length - 1 : null;
+    const next = event.key === 'Home' ? 0 : event.key === 'End' ? controls.length - 1 : null;
     if (index === -1 || (step === undefined && next === null)) return;
     event.preventDefault();
     event.stopPropagation();
-    buttons[next ?? (index + (step ?? 0) + buttons.length) % buttons.length]?.focus();
+    controls[next ?? (index + (step ?? 0) + controls.length) % controls.length]?.focus();
   }
 
   return {

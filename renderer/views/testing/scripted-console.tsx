@@ -34,7 +34,7 @@ import '../overview-screen/workload-panel.tsx';
 import '../overview-screen/experiments/fault-dialog.tsx';
 import '../recovery-screen/recovery-screen.tsx';
 import '../recovery-screen/servers/server-recovery.tsx';
-import '../znodes-screen/sessions/sessions-screen.tsx';
+import '../clients-screen/clients-screen.tsx';
 import '../settings-screen/settings-screen.tsx';
 import '../frame/terminal/terminal-panel.tsx';
 import '../znodes-screen/znodes-screen.tsx';

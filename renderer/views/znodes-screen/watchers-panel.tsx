@@ -1,22 +1,34 @@
-/** The sessions that watch a znode, directly or through a recursive watch on an ancestor. */
+/** The clients that watch a znode, directly or through a recursive watch on an ancestor, and the watches that have fired. */
 
-import { sessionsListedMax, type WatchedPath } from '#api/tree/sessions.ts';
+import type { FiredWatchView } from '#api/clients/clients.ts';
+import { type SessionView, sessionsListedMax, type WatchKind } from '#api/tree/sessions.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectChroot } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Banner } from '#renderer/ui/banner.tsx';
 import { type Column, DataTable } from '#renderer/ui/data-table.tsx';
 import { Message } from '#renderer/ui/message.tsx';
+import { useCan } from '../shared/capabilities/use-can.ts';
 import { useUnavailableReason } from '../shared/capabilities/use-capability.ts';
+import { ClientLink, SessionClientLink, useSessionsById } from '../shared/clients/client-link.tsx';
+import { FiredWatchText } from '../shared/clients/fired-watch-text.tsx';
+import { WatchErrors } from '../shared/clients/watch-errors.tsx';
+import { watchKindLabels } from '../shared/clients/watch-kinds.ts';
+import { ZnodeLink } from '../shared/clients/znode-link.tsx';
 import { useQuery } from '../shared/commands/use-query.ts';
 import { FailureText } from '../shared/text/failure-text.tsx';
 import { useAge } from '../shared/text/use-age.ts';
-import { SessionLabel, useSessionsById } from './sessions/session-label.tsx';
-import { WatchErrors } from './sessions/watch-errors.tsx';
-import { watchKindLabels } from './sessions/watch-kinds.ts';
-import { ZnodeLink } from './sessions/znode-link.tsx';
 
-type Watcher = WatchedPath['watchers'][number] & { readonly path: string };
+const pollMs = 3_000;
+
+interface Watcher {
+  readonly session: string;
+  /** Null for a watch that has fired and is not set. */
+  readonly member: number | null;
+  readonly path: string;
+  readonly kinds: readonly WatchKind[];
+  readonly fired?: FiredWatchView | undefined;
+}
 
 export function WatchersPanel(props: { readonly path: string }) {
   const t = useTranslate();
@@ -27,36 +39,24 @@ export function WatchersPanel(props: { readonly path: string }) {
   const { query } = useQuery(
     'watch.list',
     { text, exact: true, member: null, count: sessionsListedMax },
-    { everyMs: 3_000 },
+    { everyMs: pollMs },
   );
+  const fired = useQuery(
+    'watch.fired',
+    { path: props.path, client: null, count: sessionsListedMax },
+    { everyMs: pollMs, isEnabled: useCan('requests') },
+  ).query.last?.value;
   const list = query.last?.value;
   const paths = list?.paths.toReversed() ?? [];
-  const rows = paths.flatMap(({ path, watchers }) => watchers.map((watcher) => ({ ...watcher, path })));
-  const omitted = paths.reduce((sum, { total }) => sum + total, 0) - rows.length;
-  const { sessions, failure: namesFailure } = useSessionsById(rows.map(({ session }) => session));
+  const set = paths.flatMap(({ path, watchers }) => watchers.map((watcher) => ({ ...watcher, path })));
+  const omitted =
+    paths.reduce((sum, { total }) => sum + total, 0) -
+    set.length +
+    (fired ? fired.total - fired.watches.length : 0);
+  const { sessions, failure: namesFailure } = useSessionsById(set.map(({ session }) => session));
   const failure = query.kind === 'failed' ? query.failure : namesFailure;
-  const columns: readonly Column<Watcher>[] = [
-    {
-      key: 'client',
-      label: t('sessions.name'),
-      track: 'minmax(12rem,3fr)',
-      cell: ({ session }) => <SessionLabel id={session} session={sessions.get(session)} />,
-    },
-    {
-      key: 'path',
-      label: t('sessions.path'),
-      track: 'minmax(8rem,2fr)',
-      cell: ({ path }) => <ZnodeLink path={path} />,
-    },
-    {
-      key: 'type',
-      label: t('sessions.watchType'),
-      track: 'minmax(8rem,2fr)',
-      cell: ({ path, kinds }) =>
-        kinds.map((kind) => t(watchKindLabels[kind])).join(', ') ||
-        t(path === text ? 'sessions.notReported' : 'sessions.ifRecursive'),
-    },
-  ];
+  const rows = withFirings(set, fired?.watches ?? []);
+  const columns = useColumns(text, sessions);
   return (
     <>
       {failure !== null && (
@@ -73,7 +73,8 @@ export function WatchersPanel(props: { readonly path: string }) {
             label={t('sessions.watcherList')}
             columns={columns}
             rows={rows}
-            keyOf={({ path, session, member }) => `${member} ${session} ${path}`}
+            rowHeight={2}
+            keyOf={({ path, session, member, kinds }) => `${member} ${session} ${kinds} ${path}`}
             empty={<Message kind="empty" title={t('sessions.noWatches')} />}
           />
           <p className="border-t border-line px-3 py-1.5 text-xs text-ink-3">
@@ -85,4 +86,83 @@ export function WatchersPanel(props: { readonly path: string }) {
       )}
     </>
   );
+}
+
+/** The watches that were not set again come first. One that was set again is shown with its last firing. */
+function withFirings(set: readonly Watcher[], firings: readonly FiredWatchView[]): readonly Watcher[] {
+  const shown = firings.filter(({ client }) => client.role !== 'console');
+  const renewed = new Map(
+    shown.flatMap((it) => (it.setAgainAtMs === null ? [] : [[`${it.session} ${it.path}`, it] as const])),
+  );
+  return [
+    ...shown
+      .filter(({ setAgainAtMs }) => setAgainAtMs === null)
+      .map((fired) => ({
+        session: fired.session,
+        member: null,
+        path: fired.path,
+        kinds: [fired.kind],
+        fired,
+      })),
+    ...set.map((watcher) => ({ ...watcher, fired: renewed.get(`${watcher.session} ${watcher.path}`) })),
+  ];
+}
+
+/** `shownPath` is absolute. Only a watch on an ancestor needs its path. */
+function useColumns(
+  shownPath: string,
+  sessions: ReadonlyMap<string, SessionView>,
+): readonly Column<Watcher>[] {
+  const t = useTranslate();
+  const hasRecord = useCan('requests');
+  return [
+    {
+      key: 'client',
+      label: t('sessions.name'),
+      track: 'minmax(8rem,3fr)',
+      cell: ({ session, fired }) => (
+        <span className="text-xs">
+          {fired ? (
+            <ClientLink client={fired.client} />
+          ) : (
+            <SessionClientLink id={session} session={sessions.get(session)} />
+          )}
+        </span>
+      ),
+    },
+    {
+      key: 'type',
+      label: t('sessions.watchType'),
+      track: 'minmax(4.5rem,2fr)',
+      cell: ({ path, kinds }) => (
+        <span className="text-xs">
+          {kinds.map((kind) => t(watchKindLabels[kind])).join(', ') ||
+            t(path === shownPath ? 'sessions.notReported' : 'sessions.ifRecursive')}{' '}
+          {path !== shownPath && <ZnodeLink path={path} />}
+        </span>
+      ),
+    },
+    hasRecord
+      ? {
+          key: 'state',
+          label: t('sessions.state'),
+          track: 'minmax(12rem,5fr)',
+          cell: ({ fired }) => (
+            <span className="block text-xs leading-3.5 whitespace-normal">
+              {fired ? <FiredWatchText watch={fired} /> : t('clients.watchSet')}
+            </span>
+          ),
+        }
+      : {
+          key: 'address',
+          label: t('sessions.address'),
+          track: 'minmax(9rem,3fr)',
+          cell({ session }) {
+            const client = sessions.get(session)?.client;
+            return (
+              client?.kind === 'connected' && <span className="font-mono text-xs">{client.address}</span>
+            );
+          },
+        },
+  ];
 }

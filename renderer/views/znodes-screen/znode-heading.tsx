@@ -14,12 +14,12 @@ import { routeHash } from '#renderer/store/route.ts';
 import { useBlocked } from '#renderer/ui/blocked.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { DialogBoundary } from '#renderer/ui/dialog.tsx';
+import { OwnerLink } from '../shared/clients/client-link.tsx';
 import { useOperations } from '../shared/context/operations-context.tsx';
 import { useShortcut } from '../shared/shortcuts/use-shortcut.ts';
 import { CreateDialog } from './create/create-dialog.tsx';
 import { DeleteDialog } from './delete-dialog.tsx';
 import { usePane } from './panes/pane-context.tsx';
-import { SessionLabel, useSessionsById } from './sessions/session-label.tsx';
 import { KindTag } from './stat/kind-tag.tsx';
 import { useEncoding } from './value/value-encoding.tsx';
 
@@ -55,7 +55,11 @@ export function ZnodeHeading(props: {
     <header className="flex flex-wrap items-center gap-2 px-3 py-2">
       {isOnlyPane && <Breadcrumbs path={path} />}
       <KindTag stat={stat} nature={nature} />
-      {isEphemeral && <Owner id={stat.ephemeralOwner} />}
+      {isEphemeral && (
+        <span className="text-xs">
+          <OwnerLink id={stat.ephemeralOwner} />
+        </span>
+      )}
       <div className="ml-auto flex gap-2">
         <Button
           changes
@@ -113,11 +117,6 @@ function EncodedName({ name }: { readonly name: string }) {
       <dd className="font-mono break-all text-ink-2">{escapeControls(name)}</dd>
     </dl>
   );
-}
-
-function Owner({ id }: { readonly id: string }) {
-  const { sessions } = useSessionsById([id]);
-  return <SessionLabel id={id} session={sessions.get(id)} />;
 }
 
 /** Breadcrumbs for a znode path. The middle of a long path is elided. */

@@ -8,8 +8,8 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 import { emptyLogCriteria } from '#renderer/store/log-criteria.ts';
 import { routeHash } from '#renderer/store/route.ts';
-import { useCan } from '../../shared/capabilities/use-can.ts';
 import { useFormats } from '../../shared/text/use-formats.ts';
+import { EntryClient } from './entry-client.tsx';
 import { operationLabels } from './operation-labels.ts';
 import { TermTag } from './term-tag.tsx';
 
@@ -51,7 +51,9 @@ export function EntryDetails({ entry }: { readonly entry: LogEntryView }) {
             {hexId(zxid)}
           </span>,
         ],
-    session === null ? null : ['log.session', <SessionLinks key="session" session={session} />],
+    session === null
+      ? null
+      : ['sessions.name', <SessionLinks key="session" entry={entry} session={session} />],
     origin === null ? null : ['log.origin', t('common.member', { id: origin })],
     ['log.size', bytes(entry.sizeBytes)],
     timeMs === null ? null : ['log.time', dateTime(timeMs)],
@@ -111,18 +113,11 @@ function ZnodeLinks({ path }: { readonly path: string }) {
   );
 }
 
-function SessionLinks({ session }: { readonly session: string }) {
-  const hasSessions = useCan('sessions');
+function SessionLinks({ entry, session }: { readonly entry: LogEntryView; readonly session: string }) {
   const t = useTranslate();
   return (
     <span className={links}>
-      {hasSessions ? (
-        <a href={routeHash({ screen: 'sessions', session: hexId(session) })} className={`font-mono ${link}`}>
-          {hexId(session)}
-        </a>
-      ) : (
-        <span className="font-mono">{hexId(session)}</span>
-      )}
+      <EntryClient entry={entry} />
       <a href={routeHash({ ...logRoute, question: { ...emptyLogCriteria, session } })} className={link}>
         {t('log.allOfSession')}
       </a>

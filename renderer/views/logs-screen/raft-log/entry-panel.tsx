@@ -3,18 +3,20 @@
 import { X } from 'lucide-react';
 import { useEffect } from 'react';
 import type { LogEntryView } from '#api/history/log.ts';
+import { isWriteOperation, operationNames } from '#base/request-kinds.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import { allRequests } from '#renderer/store/clients-route.ts';
 import { chunkSize } from '#renderer/store/log.ts';
 import { selectLogColumns } from '#renderer/store/log-columns.ts';
-import { selectIsPractice, selectNow, selectShowsFiles } from '#renderer/store/selectors.ts';
+import { routeHash } from '#renderer/store/route.ts';
+import { selectNow, selectShowsFiles } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { IconButton } from '#renderer/ui/button.tsx';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
 import { RestoreLink } from '../../recovery-screen/backups/restore-link.tsx';
 import { StateBeforeButton } from '../../recovery-screen/copies/state-before-button.tsx';
-import { useQuery } from '../../shared/commands/use-query.ts';
+import { useCan } from '../../shared/capabilities/use-can.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
-import { useFormats } from '../../shared/text/use-formats.ts';
 import { EntryDetails } from './entry-details.tsx';
 import { CommitStatus, cellsAt, type MemberCell, ReplicaList } from './entry-replication.tsx';
 import { ResultDescription } from './entry-result.tsx';
@@ -56,7 +58,7 @@ export function EntryPanel({ index, onClose }: { readonly index: number; readonl
             {entry.operation !== 'corrupt' && (
               <CommitStatus entry={entry} cells={cells} hasConflict={variants.length > 1} />
             )}
-            {entry.zxid !== null && <Acknowledgement zxid={entry.zxid} />}
+            <TraceLink entry={entry} />
           </section>
         ))}
         <ReplicaList cells={cells} />
@@ -65,13 +67,16 @@ export function EntryPanel({ index, onClose }: { readonly index: number; readonl
   );
 }
 
-/** The log does not record when an entry was committed, but that precedes its acknowledgement. */
-function Acknowledgement({ zxid }: { readonly zxid: string }) {
+/** The record of requests has the stages of a client's write. */
+function TraceLink({ entry: { zxid, operation, result } }: { readonly entry: LogEntryView }) {
   const t = useTranslate();
-  const { clock } = useFormats();
-  const found = useQuery('log.acknowledgement', { zxid }, { isEnabled: useSelect(selectIsPractice) }).query
-    .last?.value;
-  return found && <p>{t('log.acknowledged', { member: found.member, time: clock(found.atMs) })}</p>;
+  const isWrite = operationNames.some((name) => name === operation && isWriteOperation(name));
+  if (!useCan('requests') || zxid === null || !isWrite || result?.kind === 'refused') return null;
+  return (
+    <a href={routeHash({ ...allRequests, open: { zxid } })} className="text-accent hover:underline">
+      {t('trace.open')}
+    </a>
+  );
 }
 
 /** Returns each distinct entry. More than one means that the logs conflict. */

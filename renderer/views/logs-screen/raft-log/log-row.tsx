@@ -7,14 +7,14 @@ import { memo } from 'react';
 import { rejectionOf, withRejection } from '#api/history/entry-state.ts';
 import type { LogEntryView } from '#api/history/log.ts';
 import { escapeControls } from '#base/command-text.ts';
-import { hexId } from '#base/ids.ts';
-import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
+import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { ConflictingTail } from '#renderer/store/conflicting-tails.ts';
 import { selectLogColumns } from '#renderer/store/log-columns.ts';
 import { selectIsLive, selectNow } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { useFormats } from '../../shared/text/use-formats.ts';
+import { EntryClient } from './entry-client.tsx';
 import { IndexMarker, markersAt } from './index-markers.tsx';
 import { LogMarkDot } from './log-mark.tsx';
 import {
@@ -163,12 +163,9 @@ const SharedCell = memo(
     readonly cells: readonly CellProps[];
   }) {
     const t = useTranslate();
-    const localize = useLocalize();
     const { clock } = useFormats();
     const isPlain = cells.some(({ plain }) => plain);
     const markers = [...new Set(cells.flatMap((cell) => cell.markers))];
-    const client =
-      entry.client === undefined ? entry.session && hexId(entry.session) : localize(entry.client);
     return (
       <div
         role="gridcell"
@@ -202,10 +199,10 @@ const SharedCell = memo(
             />
           ))}
         </span>
-        {client && (
-          <span title={client} className="min-w-12 shrink-1000 truncate text-ink-2">
+        {entry.session !== null && (
+          <span className="min-w-12 shrink-1000 truncate text-ink-2">
             <span className="sr-only">{t('account.client')} </span>
-            {client}
+            <EntryClient entry={entry} />
           </span>
         )}
       </div>

@@ -1,7 +1,6 @@
 /** Log search results, newest first, with search progress. */
 
 import { countBelow, countIndexes } from '#api/history/log-ranges.ts';
-import { hexId } from '#base/ids.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { LogCriteria } from '#renderer/store/log-criteria.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
@@ -12,6 +11,7 @@ import { ProgressBar } from '#renderer/ui/progress-bar.tsx';
 import { ExportButton } from '../../shared/text/export-button.tsx';
 import { FailureText } from '../../shared/text/failure-text.tsx';
 import { useFormats } from '../../shared/text/use-formats.ts';
+import { EntryClient } from './entry-client.tsx';
 import { ResultText } from './entry-result.tsx';
 import { operationLabels } from './operation-labels.ts';
 import { TermTag } from './term-tag.tsx';
@@ -153,10 +153,12 @@ function useColumns(filterPath: string | null): readonly Column<FoundEntry>[] {
     },
     {
       key: 'session',
-      label: t('log.session'),
+      label: t('sessions.name'),
       track: '9.5rem',
-      cell: ({ session }) => (
-        <span className="font-mono text-xs text-ink-2">{session === null ? '' : hexId(session)}</span>
+      cell: (entry) => (
+        <span className="text-xs">
+          <EntryClient entry={entry} />
+        </span>
       ),
     },
     {

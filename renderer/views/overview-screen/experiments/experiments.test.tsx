@@ -438,10 +438,11 @@ it('moves the element of a client to its new member, and groups many clients', a
   const clients = [{ session: '5', name: 'worker-a', role: 'application', isServed: true }] as const;
   scripted.server.responses.set('session.byMember', [{ member: 1, total: 1_000, unserved: 1, clients }]);
   await open();
-  const client = await screen.findByRole('button', { name: 'worker-a, on member 1' });
+  const client = await screen.findByRole('link', { name: 'worker-a, on member 1' });
+  expect(client.getAttribute('href')).toBe('#/clients/0x5');
   screen.getByTitle(/^1,?000 clients on member 1/);
   scripted.server.responses.set('session.byMember', [{ member: 3, total: 1, unserved: 0, clients }]);
-  expect(await screen.findByRole('button', { name: 'worker-a, on member 3' })).toBe(client);
+  expect(await screen.findByRole('link', { name: 'worker-a, on member 3' })).toBe(client);
 });
 
 it("begins a member's menu with what its process can do", async () => {
@@ -461,7 +462,7 @@ describe('the navigation', () => {
   it('begins with the screens of the ensemble, of which some have tabs', async () => {
     await open('#/log');
     expect(namesIn('Screens').join()).toBe(
-      'Overview,Znodes,Logs,Metrics,Faults,Recovery,Drills,Clusters,Incidents,Settings',
+      'Overview,Znodes,Clients,Logs,Metrics,Faults,Recovery,Drills,Clusters,Incidents,Settings',
     );
     screen.getByRole('link', { name: 'Logs', current: 'page' });
     expect(namesIn('Tabs of this screen')).toEqual(['Process logs', 'Raft log']);

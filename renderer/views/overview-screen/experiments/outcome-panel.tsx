@@ -87,7 +87,9 @@ export function OutcomePanel(props: {
       )}
       <UndismissedLosses failures={failures.filter((other) => other !== shown).reverse()} onShow={onShow} />
       {shown === undefined && lesson}
-      {shown !== undefined && isDetailed && <AccountDetails failure={shown} />}
+      {shown !== undefined && isDetailed && (
+        <AccountDetails failure={shown} period={periodOf(shown, failures)} />
+      )}
       {isIntroduction(props.account, step) && <Introduction />}
     </AccountFrame>
   );

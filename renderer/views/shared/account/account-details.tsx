@@ -3,17 +3,26 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { DataChange, FailureAccount } from '#api/history/accounts.ts';
 import { outstandingLines } from '#api/history/outstanding-lines.ts';
+import type { TimeRange } from '#api/history/timeline.ts';
 import { accountMessages } from '#i18n/messages/account.en.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
+import { allRequests } from '#renderer/store/clients-route.ts';
 import { entryRoutes, type Route, routeHash } from '#renderer/store/route.ts';
 import { MusterCommand } from '../context/host-context.tsx';
 import { useFormats } from '../text/use-formats.ts';
 
-export function AccountDetails({ failure }: { readonly failure: FailureAccount }) {
+export function AccountDetails(props: {
+  readonly failure: FailureAccount;
+  /** From its first cause to the next failure. */
+  readonly period: TimeRange;
+}) {
+  const { failure, period } = props;
   const t = useTranslate();
   const localize = useLocalize();
   const { time } = useFormats();
   const { account, state } = failure;
+  const toMs = Math.min(period.toMs, account.endedAtMs ?? period.toMs);
+  const requests = { ...allRequests, fromMs: period.fromMs, toMs: Number.isFinite(toMs) ? toMs : null };
   const recovery = account.events.flatMap(({ kind, text }) => (kind === 'data' ? text : []));
   const frame = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -43,7 +52,8 @@ export function AccountDetails({ failure }: { readonly failure: FailureAccount }
       <Outstanding failure={failure} />
       <AccountSection title={t('account.losses')}>{changeRows(false)}</AccountSection>
       <AccountSection title={t('account.discarded')}>{changeRows(true)}</AccountSection>
-      <p>
+      <p className="flex flex-wrap gap-x-4 *:min-h-6">
+        <Link to={requests}>{t('requests.ofAccount')}</Link>
         <Link to={entryRoutes.log}>{t('account.compareLogs')}</Link>
       </p>
     </section>

@@ -8,6 +8,7 @@ import { durationText } from '#base/duration-text.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { LaneIcon } from '#renderer/ui/timeline/timeline-chart.tsx';
+import { ClientLink } from '../clients/client-link.tsx';
 
 const verdictStyles = {
   kept: { icon: CircleCheck, color: 'text-ok' },
@@ -65,7 +66,9 @@ export function Story(props: { readonly lanes: Lanes; readonly period: TimeRange
             >
               <Icon size="0.75rem" className={classNames('mt-0.5 shrink-0', color)} aria-hidden />
               <span>
-                <b className="font-semibold">{localize(name)}</b>
+                <b className="font-semibold">
+                  {session === null ? localize(name) : <ClientLink client={{ session, name }} />}
+                </b>
                 {t('common.colon')}
                 {localize(text)}
               </span>

@@ -144,7 +144,7 @@ function destinationOf(action: Exclude<FindingAction, { readonly kind: DirectKin
     case 'viewProcessLogs':
       return { route: { screen: 'logs', member: action.member } };
     case 'viewSessions':
-      return { route: entryRoutes.sessions };
+      return { route: entryRoutes.clients };
     default:
       return unreachable(action);
   }

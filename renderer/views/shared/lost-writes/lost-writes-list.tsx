@@ -5,6 +5,7 @@ import { escapeControls } from '#base/command-text.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
+import { ClientLink } from '../clients/client-link.tsx';
 import { ExportButton } from '../text/export-button.tsx';
 
 /** The export has the others. */
@@ -56,7 +57,9 @@ function Operations({ loss, label }: { readonly loss: LostWrites; readonly label
               <td className="whitespace-nowrap">{t(`operation.${it.operation}`)}</td>
               <td className="font-mono wrap-anywhere">{escapeControls(it.path)}</td>
               <Value text={escapeControls(localize(valueText(it)))} />
-              <td className="wrap-anywhere">{escapeControls(localize(it.client))}</td>
+              <td className="wrap-anywhere">
+                <ClientLink client={{ session: it.session, name: it.client }} />
+              </td>
             </tr>
           ))}
         </tbody>

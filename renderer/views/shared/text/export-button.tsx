@@ -1,11 +1,13 @@
-/** Exports the displayed entries as JSON Lines. */
+/** Exports entries as JSON Lines. */
 import { Download } from 'lucide-react';
 import { saveFile } from '#renderer/bridge/files.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 
 export function ExportButton(props: {
-  readonly lines: () => readonly unknown[];
+  /** Null saves nothing. */
+  readonly lines: () => readonly unknown[] | Promise<readonly unknown[] | null>;
+  readonly help?: string;
   readonly name: string;
   readonly disabled?: boolean;
 }) {
@@ -14,10 +16,12 @@ export function ExportButton(props: {
     <Button
       tone="quiet"
       icon={<Download size="0.875rem" aria-hidden />}
-      title={t('log.exportHelp')}
+      title={props.help ?? t('log.exportHelp')}
       disabled={props.disabled === true}
-      onClick={() => {
-        const text = props.lines().map((line) => `${JSON.stringify(line)}\n`);
+      onClick={async () => {
+        const lines = await props.lines();
+        if (lines === null) return;
+        const text = lines.map((line) => `${JSON.stringify(line)}\n`);
         saveFile(`${props.name}.jsonl`, new Blob(text, { type: 'application/jsonl' }));
       }}
     >

@@ -2,14 +2,23 @@
 import { Maximize2, ZoomIn, ZoomOut } from 'lucide-react';
 import { useMemo } from 'react';
 import { describeTimeline } from '#api/timeline/describe-timeline.ts';
+import { hexId } from '#base/ids.ts';
 import { useEngine, useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
+import { clientRoute } from '#renderer/store/clients-route.ts';
+import { routeHash } from '#renderer/store/route.ts';
 import { IconButton } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { Message } from '#renderer/ui/message.tsx';
 import { type LaneCursor, TimelineChart, zoomFactor } from '#renderer/ui/timeline/timeline-chart.tsx';
+import { useHasClientPages } from '../clients/client-link.tsx';
 import { FailureText } from '../text/failure-text.tsx';
 import { useFormats } from '../text/use-formats.ts';
 import type { TimelineHandle } from './use-zoom.ts';
+
+function clientLinkOf(laneKey: string): string | null {
+  const [, session] = /^client (\d+)$/.exec(laneKey) ?? [];
+  return session === undefined ? null : routeHash(clientRoute(hexId(session)));
+}
 
 export function EnsembleTimeline(props: {
   readonly handle: TimelineHandle;
@@ -19,6 +28,7 @@ export function EnsembleTimeline(props: {
   const localize = useLocalize();
   const { clock } = useFormats();
   const engine = useEngine();
+  const hasClientPages = useHasClientPages();
   const { lanes, range, originMs, isOutdated, error } = props.handle;
   // A zoom changes the range in every frame, so the texts depend only on whether it exceeds the response.
   const fromMs = lanes && range && range.fromMs < lanes.fromMs ? lanes.recorded.fromMs : undefined;
@@ -54,6 +64,7 @@ export function EnsembleTimeline(props: {
         clock={clock}
         cursor={props.cursor}
         zoom={props.handle}
+        linkOf={hasClientPages ? clientLinkOf : undefined}
       />
     </div>
   );

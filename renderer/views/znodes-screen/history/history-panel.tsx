@@ -10,12 +10,12 @@ import type { DecodedValue } from '#renderer/store/decoded-value.ts';
 import { Button } from '#renderer/ui/button.tsx';
 import { type Column, DataTable } from '#renderer/ui/data-table.tsx';
 import { Message } from '#renderer/ui/message.tsx';
+import { SessionClientLink } from '../../shared/clients/client-link.tsx';
 import { useFailures } from '../../shared/commands/use-failures.ts';
 import { useQuery } from '../../shared/commands/use-query.ts';
 import { FailureText } from '../../shared/text/failure-text.tsx';
 import { useAge } from '../../shared/text/use-age.ts';
 import { useFormats } from '../../shared/text/use-formats.ts';
-import { SessionLink } from '../stat/session-link.tsx';
 import { VersionDiff } from './version-diff.tsx';
 
 const changesMax = 200;
@@ -120,9 +120,9 @@ function ChangeTable(props: {
     },
     {
       key: 'who',
-      label: t('history.session'),
+      label: t('sessions.name'),
       track: 'minmax(7rem,1fr)',
-      cell: ({ session }) => (session === null ? t('history.ensemble') : <SessionLink session={session} />),
+      cell: ({ session }) => (session === null ? t('history.ensemble') : <SessionClientLink id={session} />),
     },
     {
       key: 'through',

@@ -1,30 +1,23 @@
 /** Compares a past version of a znode with another version and offers to restore it. */
 import { ScrollText, Undo2 } from 'lucide-react';
-import { useEffect, useState } from 'react';
-import type { EncodedBytes } from '#api/bytes.ts';
+import { useState } from 'react';
 import { opensToEveryone } from '#api/tree/acl.ts';
 import type { PastChange, ZnodeHistory } from '#api/tree/znode-commands.ts';
-import { decompressData } from '#renderer/bridge/compression.ts';
 import type { Content } from '#renderer/format/value-content.ts';
-import { detectContent } from '#renderer/format/value-content.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { DecodedValue } from '#renderer/store/decoded-value.ts';
-import type { Failure } from '#renderer/store/failure.ts';
 import { routeHash } from '#renderer/store/route.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { baseContent } from '#renderer/store/znode-edit.ts';
 import { Button } from '#renderer/ui/button.tsx';
 import { Select } from '#renderer/ui/field.tsx';
 import { Message } from '#renderer/ui/message.tsx';
-import { useQuery } from '../../shared/commands/use-query.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
 import { FailureText } from '../../shared/text/failure-text.tsx';
 import { RecreateButton } from '../create/recreate-button.tsx';
 import { ContentDiff } from '../value/content-diff.tsx';
+import { emptyContent, type PastVersion, usePastContent } from './use-past-content.ts';
 
-const reading = { kind: 'reading' } as const;
-
-const emptyContent = { kind: 'text', text: '', lineEnd: 'lf' } as const;
 /** The current value, or an index into the history. */
 type Baseline = 'now' | number;
 
@@ -73,7 +66,6 @@ export function VersionDiff(props: {
           <ScrollText size="0.875rem" aria-hidden />
           {t('history.inLog', { index: change.index })}
         </a>
-        {change.session !== null && <ClientAddress session={change.session} />}
         {after.kind === 'read' && after.content !== null && (
           <RevertButton history={history} change={change} content={after.content} current={current} />
         )}
@@ -97,21 +89,6 @@ export function VersionDiff(props: {
         />
       )}
     </div>
-  );
-}
-
-/** The client address is known only while the session is connected. */
-function ClientAddress({ session }: { readonly session: string }) {
-  const t = useTranslate();
-  const { query } = useQuery('session.show', { session });
-  const last = query.last?.value;
-  if (last === undefined) return null;
-  const client = last.session?.client ?? null;
-  return (
-    <span className="text-xs text-ink-3">
-      {client === null && t('history.sessionEnded')}
-      {client?.kind === 'connected' && t('history.client', { address: client.address })}
-    </span>
   );
 }
 
@@ -184,50 +161,4 @@ function currentContent(
   otherSide: Content | null,
 ): { readonly kind: 'read'; readonly content: Content | null } {
   return { kind: 'read', content: current === null ? null : baseContent(current, otherSide ?? emptyContent) };
-}
-
-type PastContent =
-  | { readonly kind: 'reading' }
-  /** `content` is null if the znode did not exist. */
-  | { readonly kind: 'read'; readonly content: Content | null }
-  | { readonly kind: 'failed'; readonly failure: Failure };
-
-/** A znode as of `zxid`. If `data` is null, it is fetched from the server. */
-interface PastVersion {
-  readonly path: string;
-  readonly zxid: string;
-  readonly data: EncodedBytes | null;
-  /** The znode did not exist at `zxid`, so there is nothing to fetch. */
-  readonly isMissing: boolean;
-}
-
-/** Loads a znode's value after a given change, unless the history already includes it. */
-function usePastContent(version: PastVersion | null): PastContent {
-  const { sendCommand } = useOperations();
-  const [state, setState] = useState<PastContent>(reading);
-  const key = version === null ? '' : `${version.path} ${version.zxid} ${version.isMissing}`;
-
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` identifies the version.
-  useEffect(() => {
-    let isCurrent = true;
-    const settle = (next: PastContent) => isCurrent && setState(next);
-    setState(reading);
-    if (version === null || version.isMissing) settle({ kind: 'read', content: null });
-    else if (version.data !== null) void decodeContent(version.data).then(settle);
-    else
-      void sendCommand('znode.getAt', { path: version.path, zxid: version.zxid }).then(async (response) => {
-        if (!response.ok) return settle({ kind: 'failed', failure: response.error });
-        if (response.value === null) return settle({ kind: 'read', content: null });
-        settle(await decodeContent(response.value.data));
-      });
-    return () => {
-      isCurrent = false;
-    };
-  }, [sendCommand, key]);
-
-  return state;
-}
-
-async function decodeContent(data: EncodedBytes): Promise<PastContent> {
-  return { kind: 'read', content: detectContent((await decompressData(data)).bytes) };
 }

@@ -8,11 +8,11 @@ import type { LabelKey } from '#renderer/i18n/translate.ts';
 import { selectNow } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { useCan } from '../../shared/capabilities/use-can.ts';
+import { OwnerLink } from '../../shared/clients/client-link.tsx';
 import { useCommand } from '../../shared/commands/use-command.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
 import { useAge } from '../../shared/text/use-age.ts';
 import { useFormats } from '../../shared/text/use-formats.ts';
-import { SessionLink } from './session-link.tsx';
 
 export function StatPanel(props: {
   readonly value: ZnodeValue;
@@ -26,7 +26,7 @@ export function StatPanel(props: {
   const rows: readonly (readonly [LabelKey, ReactNode])[] = [
     ...(stat.ephemeralOwner === '0'
       ? []
-      : [['stat.owner', <SessionLink key="owner" session={stat.ephemeralOwner} />] as const]),
+      : [['stat.owner', <OwnerLink key="owner" id={stat.ephemeralOwner} />] as const]),
     ...(nature?.kind === 'ttl'
       ? [['stat.ttl', <TimeLeft key="ttl" value={value} ttlMs={nature.ttlMs ?? 0} />] as const]
       : []),

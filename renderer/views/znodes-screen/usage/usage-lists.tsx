@@ -9,6 +9,7 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { routeHash } from '#renderer/store/route.ts';
 import { Segmented } from '#renderer/ui/segmented.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
+import { SessionClientLink } from '../../shared/clients/client-link.tsx';
 import { useFormats } from '../../shared/text/use-formats.ts';
 
 const rowsMax = 20;
@@ -138,7 +139,7 @@ function useTables({ usage, subtree, onChoose, onLeave }: Props): Record<(typeof
       ],
       rows: usage.sessions.map((session) => ({
         key: hexId(session.session),
-        name: hexId(session.session),
+        name: <SessionClientLink id={session.session} />,
         cells: [count(session.ephemerals), count(session.transactionBytes), shareTag(session)],
       })),
     },

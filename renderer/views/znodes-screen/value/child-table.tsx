@@ -16,6 +16,7 @@ import { type Column, DataTable } from '#renderer/ui/data-table.tsx';
 import { Hint } from '#renderer/ui/hint.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
 import { useClientFault } from '../../faults-screen/use-client-fault.tsx';
+import { SessionClientLink, useSessionsById } from '../../shared/clients/client-link.tsx';
 import { useLastKnown } from '../../shared/commands/use-last-known.ts';
 import { useQuery } from '../../shared/commands/use-query.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
@@ -24,7 +25,6 @@ import { useAge } from '../../shared/text/use-age.ts';
 import { useFormats } from '../../shared/text/use-formats.ts';
 import { usePane } from '../panes/pane-context.tsx';
 import { usePanes } from '../panes/use-panes.ts';
-import { SessionLabel, useSessionsById } from '../sessions/session-label.tsx';
 
 /** The loaded range starts and ends at a multiple of this. */
 const stepRows = 20;
@@ -202,7 +202,13 @@ function useColumns(
       track: 'minmax(8.5rem,5fr)',
       cell(child) {
         const id = ownerOf(child);
-        return id !== null && <SessionLabel id={id} session={sessions.get(id)} />;
+        return (
+          id !== null && (
+            <span className="text-xs">
+              <SessionClientLink id={id} session={sessions.get(id)} />
+            </span>
+          )
+        );
       },
     },
   ];

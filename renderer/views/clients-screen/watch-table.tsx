@@ -1,30 +1,29 @@
 /** Table of watches grouped by path. */
 
-import { useEffect, useState } from 'react';
 import type { WatchedPath } from '#api/tree/sessions.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Banner } from '#renderer/ui/banner.tsx';
 import { type Column, DataTable } from '#renderer/ui/data-table.tsx';
-import { TextInput } from '#renderer/ui/field.tsx';
 import { Message } from '#renderer/ui/message.tsx';
-import { useUnavailableReason } from '../../shared/capabilities/use-capability.ts';
-import { useQuery } from '../../shared/commands/use-query.ts';
-import { useOperations } from '../../shared/context/operations-context.tsx';
-import { FailureText } from '../../shared/text/failure-text.tsx';
-import { useAge } from '../../shared/text/use-age.ts';
-import { useFormats } from '../../shared/text/use-formats.ts';
-import { SessionLabel, useSessionsById } from './session-label.tsx';
-import { WatchErrors } from './watch-errors.tsx';
-import { watchKindLabels } from './watch-kinds.ts';
-import { ZnodeLink } from './znode-link.tsx';
+import { useUnavailableReason } from '../shared/capabilities/use-capability.ts';
+import { SessionClientLink, useSessionsById } from '../shared/clients/client-link.tsx';
+import { FilterInput } from '../shared/clients/filter-input.tsx';
+import { WatchErrors } from '../shared/clients/watch-errors.tsx';
+import { watchKindLabels } from '../shared/clients/watch-kinds.ts';
+import { ZnodeLink } from '../shared/clients/znode-link.tsx';
+import { useQuery } from '../shared/commands/use-query.ts';
+import { useOperations } from '../shared/context/operations-context.tsx';
+import { FailureText } from '../shared/text/failure-text.tsx';
+import { useAge } from '../shared/text/use-age.ts';
+import { useFormats } from '../shared/text/use-formats.ts';
 
 const pathsMax = 500;
 const watchersShown = 2;
-const filterDebounceMs = 250;
 
 export function WatchTable(props: { readonly text: string }) {
   const t = useTranslate();
   const ageOf = useAge();
+  const { replace } = useOperations();
   const { query } = useQuery(
     'watch.list',
     { text: props.text, member: null, count: pathsMax },
@@ -36,7 +35,12 @@ export function WatchTable(props: { readonly text: string }) {
   return (
     <>
       <div className="flex shrink-0 flex-wrap items-center gap-x-4 gap-y-1.5 border-b border-line px-3 py-2">
-        <PathFilter text={props.text} />
+        <FilterInput
+          label={t('sessions.searchPaths')}
+          text={props.text}
+          className="w-72"
+          onText={(path) => replace({ screen: 'clients', part: 'watches', path })}
+        />
         {list !== null && (
           <p className="text-xs text-ink-3">
             {t('sessions.watchTotal', { count: list.watches })}
@@ -74,32 +78,6 @@ export function WatchTable(props: { readonly text: string }) {
   );
 }
 
-/** `text` is the filter in the route, which follows the input after a pause in typing. */
-function PathFilter({ text }: { readonly text: string }) {
-  const t = useTranslate();
-  const { replace } = useOperations();
-  const [input, setInput] = useState(text);
-  useEffect(() => {
-    setInput((typed) => (typed.trim() === text ? typed : text));
-  }, [text]);
-  useEffect(() => {
-    const watches = input.trim();
-    if (watches === text) return;
-    const timer = setTimeout(() => replace({ screen: 'sessions', session: null, watches }), filterDebounceMs);
-    return () => clearTimeout(timer);
-  }, [input, text, replace]);
-  return (
-    <TextInput
-      type="search"
-      aria-label={t('sessions.searchPaths')}
-      placeholder={t('sessions.searchPaths')}
-      value={input}
-      onChange={({ target }) => setInput(target.value)}
-      className="w-72 font-mono text-xs"
-    />
-  );
-}
-
 function useColumns(paths: readonly WatchedPath[]): readonly Column<WatchedPath>[] {
   const { sessions } = useSessionsById(
     paths.flatMap(({ watchers }) => watchers.slice(0, watchersShown).map(({ session }) => session)),
@@ -130,7 +108,7 @@ function useColumns(paths: readonly WatchedPath[]): readonly Column<WatchedPath>
         <span className="text-xs">
           {watchers.slice(0, watchersShown).map(({ session, kinds }) => (
             <span key={session} className="mr-4">
-              <SessionLabel id={session} session={sessions.get(session)} />{' '}
+              <SessionClientLink id={session} session={sessions.get(session)} />{' '}
               <span className="text-ink-3">{kinds.map((kind) => t(watchKindLabels[kind])).join(', ')}</span>
             </span>
           ))}

@@ -6,8 +6,8 @@ import { hexId } from '#base/ids.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { type Column, DataTable } from '#renderer/ui/data-table.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
+import { SessionState } from '../../shared/clients/session-state.tsx';
 import { useFormats } from '../../shared/text/use-formats.ts';
-import { SessionState } from './session-state.tsx';
 
 export function SessionTable(props: {
   readonly rows: readonly RatedSession[];
@@ -21,14 +21,11 @@ export function SessionTable(props: {
   // Apache ZooKeeper's session ids have 64 bits.
   const idWidth = rows.some(({ id }) => id.length > 15) ? '9.5rem' : '7rem';
   const columns = [...useClientColumns(idWidth), ...useColumns(atMs)];
-  const hasWrites = rows.some(({ writes }) => writes !== undefined);
   const hasLastContact = rows.some(({ client }) => client.kind === 'connected' && client.heardMs !== null);
   return (
     <DataTable
       label={t('sessions.title')}
-      columns={columns.filter(
-        ({ key }) => (key !== 'heard' || hasLastContact) && (key !== 'writes' || hasWrites),
-      )}
+      columns={columns.filter(({ key }) => key !== 'heard' || hasLastContact)}
       rows={rows}
       keyOf={({ id }) => id}
       selected={props.selected}
@@ -42,7 +39,6 @@ export function SessionTable(props: {
 function useClientColumns(idWidth: string): readonly Column<RatedSession>[] {
   const t = useTranslate();
   const localize = useLocalize();
-  const { count } = useFormats();
   return [
     {
       key: 'id',
@@ -64,14 +60,6 @@ function useClientColumns(idWidth: string): readonly Column<RatedSession>[] {
         ),
     },
     useRateColumn(),
-    {
-      key: 'writes',
-      label: t('sessions.writes'),
-      track: '4.5rem',
-      align: 'end',
-      order: ({ writes }) => writes ?? -1,
-      cell: ({ writes }) => (writes === undefined ? t('common.unknown') : count(writes)),
-    },
   ];
 }
 

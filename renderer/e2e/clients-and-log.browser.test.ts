@@ -1,10 +1,10 @@
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { accessibilityViolations, hasChromium } from '#renderer/testing/chromium.ts';
 import { goTo, LiveConsole } from '#renderer/testing/live-console.ts';
 import { connectWorker } from '#renderer/testing/worker-client.js';
 
-describe.skipIf(!hasChromium)('sessions and the log', () => {
+describe.skipIf(!hasChromium)('clients and the log', () => {
   let live: LiveConsole;
 
   beforeAll(async () => {
@@ -27,11 +27,12 @@ describe.skipIf(!hasChromium)('sessions and the log', () => {
   it("shows a session's ephemeral znode and watch, and the effects of expiring it", async () => {
     const worker = await connectWorker(await connectString(), { owns: '/worker', awaits: '/leader' });
     const id = worker.session;
-    const page = await live.page('#/sessions');
-    await page.getByRole('row', { name: new RegExp(`${id}.*connected`) }).click();
-    const panel = page.getByRole('complementary', { name: `Session ${id}` });
+    const page = await live.page('#/clients');
+    await page.getByRole('row', { name: /worker.*connected/ }).click();
+    const panel = page.getByRole('complementary', { name: '/worker' });
     await panel.getByRole('link', { name: '/worker', exact: true }).waitFor();
     await panel.getByText('exists').waitFor();
+    await page.getByRole('row', { name: /exists.*watch.*\/leader.*NoNode/ }).waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
 
     await page.getByRole('tab', { name: 'Watches by path' }).click();
@@ -40,12 +41,12 @@ describe.skipIf(!hasChromium)('sessions and the log', () => {
       .locator(`a[href$="${id}"]`)
       .waitFor();
 
-    await goTo(page, `#/sessions/${id}`);
+    await goTo(page, `#/clients/${id}`);
     await panel.getByRole('button', { name: 'Expire session…' }).click();
     const dialog = page.getByRole('dialog', { name: `Expire session ${id}?` });
     await dialog.getByText('/worker').waitFor();
     await dialog.getByRole('button', { name: 'Expire session' }).click();
-    await page.getByText(/This session has closed or expired/).waitFor();
+    await panel.getByText(/^1 ended after/).waitFor();
     worker.close();
 
     await goTo(page, `#/log?session=${id}`);
@@ -54,6 +55,35 @@ describe.skipIf(!hasChromium)('sessions and the log', () => {
     expect(await accessibilityViolations(page)).toEqual([]);
     await goTo(page, '#/znodes/worker');
     await page.getByText('Znode does not exist').waitFor();
+  });
+
+  it('follows a write from the list of requests to each member and its watcher', async () => {
+    const worker = await connectWorker(await connectString(), { owns: '/reader', awaits: '/config' });
+    onTestFinished(worker.close);
+    await live.muster('create', '/config', 'first value');
+    const page = await live.page('#/clients');
+    await page.getByRole('row', { name: /\/reader.*connected/ }).click();
+    await page.getByText(/^fired at .*, not set again$/).waitFor();
+
+    await goTo(page, '#/clients/requests?path=/config');
+    await page.getByRole('row', { name: /notification.*NodeCreated/ }).waitFor();
+    await page.getByRole('switch', { name: 'Console' }).click();
+    await page.getByRole('gridcell', { name: 'create', exact: true }).click();
+    const trace = page.getByRole('complementary', { name: 'Trace of a write' });
+    for (const member of [1, 2, 3])
+      await trace.getByRole('row', { name: new RegExp(`^Member ${member}( [\\d.]+ m?s){3}$`) }).waitFor();
+    await trace.getByRole('row', { name: /\/reader.*notified by member/ }).waitFor();
+    await trace.getByText('first value').waitFor();
+    expect(await accessibilityViolations(page)).toEqual([]);
+
+    await goTo(page, '#/log?path=/config');
+    await page
+      .getByRole('row', { name: /Create/ })
+      .getByRole('gridcell')
+      .first()
+      .click();
+    await page.getByRole('link', { name: 'Trace this write' }).click();
+    await trace.getByText('The write has created the znode.').waitFor();
   });
 
   it('keeps following the log through a leader change', { tags: ['exhaustive'] }, async () => {

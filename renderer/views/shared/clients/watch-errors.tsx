@@ -4,7 +4,7 @@ import type { ApiError } from '#api/errors.ts';
 import { joinText, uniqueTexts } from '#i18n/message.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Banner } from '#renderer/ui/banner.tsx';
-import { ServerText } from '../../shared/text/server-text.tsx';
+import { ServerText } from '../text/server-text.tsx';
 
 export function WatchErrors({ errors = [] }: { readonly errors: readonly ApiError[] | undefined }) {
   const t = useTranslate();

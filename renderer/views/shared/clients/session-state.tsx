@@ -5,7 +5,7 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectNow } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
-import { useFormats } from '../../shared/text/use-formats.ts';
+import { useFormats } from '../text/use-formats.ts';
 
 /** `atMs` is the time at which the session was sampled. */
 export function SessionState({ session, atMs }: { readonly session: SessionView; readonly atMs: number }) {

@@ -3,7 +3,8 @@ import { act, cleanup, fireEvent, render, screen, within } from '@testing-librar
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { SessionDetail, SessionList, SessionView, WatchList } from '#api/tree/sessions.ts';
 import { noon } from '#renderer/store/testing/samples.ts';
-import { ScriptedConsole } from '../../testing/scripted-console.tsx';
+import { orders, sampleFiredWatch } from '../testing/client-samples.ts';
+import { ScriptedConsole } from '../testing/scripted-console.tsx';
 
 const source = { atMs: noon, member: 2, applied: 118, leads: true } as const;
 
@@ -67,8 +68,6 @@ beforeEach(() => {
   scripted.server.responses.set('session.list', list);
   scripted.server.responses.set('session.show', detail);
   scripted.server.responses.set('watch.list', watches);
-  const nothing = { member: 2, first: 1, last: 120, commit: 118, applied: 118, entries: [], looked: 120 };
-  scripted.server.responses.set('log.search', { ...nothing, next: null });
 });
 
 afterEach(() => {
@@ -81,8 +80,23 @@ async function open(hash: string): Promise<void> {
   await scripted.advance(0);
 }
 
+async function openRemote(hash: string): Promise<void> {
+  scripted.server.purpose = 'foreign';
+  await open(hash);
+}
+
+it('says on a connection why it has no requests, and opens a session beside the list', async () => {
+  await openRemote('#/clients/0x100000001');
+  screen.getByRole('row', { name: /0x100000001/, selected: true });
+  within(screen.getByRole('complementary', { name: 'Session 0x100000001' })).getByText('/workers/a');
+  fireEvent.mouseDown(screen.getByRole('tab', { name: 'Requests' }));
+  await scripted.advance(0);
+  screen.getByText(/does not proxy a remote cluster/);
+  expect(scripted.server.commands.filter(({ name }) => /^(client|request)\./.test(name))).toEqual([]);
+});
+
 it('lists sessions with their expiry and filters by identity', async () => {
-  await open('#/sessions');
+  await openRemote('#/clients');
   const grid = within(screen.getByRole('grid', { name: 'Sessions' }));
   grid.getByRole('row', { name: /0x100000001.*expires in 7 s/ });
   grid.getByRole('row', { name: /0x200000001.*console.*connected.*127\.0\.0\.1:4242/ });
@@ -94,7 +108,9 @@ it('lists sessions with their expiry and filters by identity', async () => {
 });
 
 it('lists the ephemeral znodes before expiring a session', async () => {
-  await open('#/sessions/0x100000001');
+  scripted.server.rejections.set('client.list', 'No client matches.');
+  await open('#/clients/0x100000001');
+  await scripted.advance(0);
   fireEvent.click(screen.getByRole('button', { name: 'Expire session…' }));
   await scripted.advance(0);
   const dialog = within(screen.getByRole('dialog', { name: 'Expire session 0x100000001?' }));
@@ -113,19 +129,17 @@ it('lists the ephemeral znodes before expiring a session', async () => {
 });
 
 it('lists watches and says why some are missing', async () => {
-  await open('#/sessions?watches=work');
+  await open('#/clients/watches?path=work');
   await scripted.advance(0);
   screen.getByText(/Member 3 does not allow wchc/);
   const row = screen.getByRole('row', { name: /\/workers.*console children, exists/ });
-  expect(
-    within(row)
-      .getByRole('link', { name: /4242 ?· console/ })
-      .getAttribute('href'),
-  ).toBe('#/sessions/0x200000001');
+  expect(within(row).getByRole('link', { name: 'console' }).getAttribute('href')).toBe(
+    '#/clients/0x200000001',
+  );
 });
 
 it('filters watches while the user types, and keeps the focus', async () => {
-  await open('#/sessions?watches=work');
+  await open('#/clients/watches?path=work');
   const input = screen.getByRole('searchbox', { name: 'Filter by path' });
   input.focus();
   fireEvent.change(input, { target: { value: '/app/config' } });
@@ -144,7 +158,7 @@ it.each([
 ])('shows the last contact only if the servers report it (%s)', async (heardMs, columns) => {
   const sessions = list.sessions.map((session) => ({ ...session, client: { ...session.client, heardMs } }));
   scripted.server.responses.set('session.list', { ...list, sessions });
-  await open('#/sessions');
+  await openRemote('#/clients');
   expect(screen.queryAllByRole('columnheader', { name: 'Last contact' })).toHaveLength(columns);
 });
 
@@ -170,7 +184,7 @@ it('lists the busiest session first, and adds up the rates of a host', async () 
           .join(' '),
       );
   report(noon, [90_000, 0, 500]);
-  await open('#/sessions');
+  await openRemote('#/clients');
   // The third count has restarted, and the second refresh receives the same counts again.
   report(noon + 2_000, [90_060, 100, 80]);
   for (let refreshes = 0; refreshes < 2; refreshes += 1) {
@@ -211,10 +225,24 @@ describe('on the Znodes screen', () => {
   }
 
   it('shows the holder of a lock, its queue and its watchers', async () => {
-    screen.getByRole('row', { name: /^Holder.*host-0.*127\.0\.0\.1:4242/ });
+    screen.getByRole('row', { name: /^Holder.*host-0.*console/ });
     screen.getByRole('row', { name: /^No\. 1 · read.*host-1/ });
     await chooseTab('Watchers');
-    screen.getByRole('row', { name: /4242.*children, exists/ });
+    screen.getByRole('row', { name: /console.*children, exists.*set/ });
+  });
+
+  it("shows the watches that have fired, but not the console's", async () => {
+    const own = sampleFiredWatch({ client: { ...orders, id: 2, name: 'Console', role: 'console' } });
+    scripted.server.responses.set('watch.fired', {
+      watches: [sampleFiredWatch({ path: '/workers' }), own],
+      total: 2,
+    });
+    await chooseTab('Watchers');
+    const row = screen.getByRole('row', { name: /fired at/ });
+    expect(row.textContent).toMatch(
+      /^orders-2data fired at \d\d:\d\d:\d\d, not set again, has missed 1 change$/,
+    );
+    expect(within(row).getByRole('link').getAttribute('href')).toBe('#/clients/%231');
   });
 
   it('searches by time of change alone, and refers to the log for deletions', async () => {

@@ -1,93 +1,100 @@
-/** Session details: client, ephemeral znodes, watches and recent log entries. */
+/** One session as its servers report it: its connection, its ephemeral znodes and its watches. */
 
-import { X } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import type { SessionDetail, SessionView } from '#api/tree/sessions.ts';
+import type { ConnectedClient, SessionDetail, SessionView } from '#api/tree/sessions.ts';
 import { hexId } from '#base/ids.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
-import { Button, IconButton } from '#renderer/ui/button.tsx';
+import { emptyLogCriteria } from '#renderer/store/log-criteria.ts';
+import { routeHash } from '#renderer/store/route.ts';
+import { Button } from '#renderer/ui/button.tsx';
 import { type Fact, FactList } from '#renderer/ui/fact-list.tsx';
-import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
-import { useClientFault } from '../../faults-screen/use-client-fault.tsx';
 import { useCan } from '../../shared/capabilities/use-can.ts';
 import { useUnavailableReason } from '../../shared/capabilities/use-capability.ts';
-import { useQuery } from '../../shared/commands/use-query.ts';
+import { SessionState } from '../../shared/clients/session-state.tsx';
+import { WatchErrors } from '../../shared/clients/watch-errors.tsx';
+import { watchKindLabels } from '../../shared/clients/watch-kinds.ts';
+import { ZnodeLink } from '../../shared/clients/znode-link.tsx';
+import { usePolledQuery } from '../../shared/commands/use-polled-query.ts';
 import { FailureText } from '../../shared/text/failure-text.tsx';
 import { useFormats } from '../../shared/text/use-formats.ts';
 import { ExpireDialog } from './expire-dialog.tsx';
-import { RecentEntries } from './recent-entries.tsx';
-import { SessionState } from './session-state.tsx';
-import { WatchErrors } from './watch-errors.tsx';
-import { watchKindLabels } from './watch-kinds.ts';
-import { ZnodeLink } from './znode-link.tsx';
+import { Section } from './section.tsx';
 
-export function SessionPanel(props: {
-  /** Session ID in decimal. */
+export function SessionDetails(props: {
+  /** In decimal. */
   readonly id: string;
-  readonly onClose: () => void;
-  readonly onExpired: () => void;
+  /** The panel has already named its client. */
+  readonly isNamed: boolean;
+  /** Further actions on a client's session. */
+  readonly children: ReactNode;
 }) {
   const t = useTranslate();
-  const { id } = props;
-  const { query, refetch } = useQuery('session.show', { session: id }, { everyMs: 2_000 });
+  const localize = useLocalize();
+  const { id, isNamed } = props;
+  const { query, refetch } = usePolledQuery('session.show', { session: id }, { everyMs: 2_000 });
   const canExpire = useUnavailableReason('sessionExpiry') === null;
   const hasLog = useCan('log');
   const [expiring, setExpiring] = useState(false);
-  // A test of the client ends this session, and its dialog must stay.
-  const fault = useClientFault();
   const detail = query.last?.value ?? null;
-  const title = t('sessions.session', { id: hexId(id) });
+  const session = detail?.session ?? null;
+  const question = { ...emptyLogCriteria, session: id };
   return (
-    <aside aria-label={title} className="flex w-96 shrink-0 flex-col border-l border-line">
-      <header className="flex h-9 shrink-0 items-center justify-between gap-2 px-3">
-        <h3 className="truncate font-mono text-sm font-semibold">{hexId(id)}</h3>
-        <IconButton label={t('sessions.close')} onClick={props.onClose}>
-          <X size="1rem" aria-hidden />
-        </IconButton>
-      </header>
-      <ScrollRegion label={title} className="flex min-h-0 grow flex-col gap-4 overflow-y-auto px-3 pb-3">
-        {query.kind === 'failed' && (
-          <div role="alert" className="text-bad">
-            <FailureText failure={query.failure} />
+    <>
+      {query.kind === 'failed' && (
+        <div role="alert" className="text-bad">
+          <FailureText failure={query.failure} />
+        </div>
+      )}
+      {detail !== null && session === null && <p className="text-ink-2">{t('sessions.ended')}</p>}
+      {detail !== null && session !== null && (
+        <>
+          {!isNamed && session.name !== undefined && (
+            <p className="font-medium break-words">{localize(session.name)}</p>
+          )}
+          {session.isOwn && <p className="text-ink-2">{t('sessions.ownLong')}</p>}
+          <div className="flex flex-wrap gap-2 empty:hidden">
+            {!session.isOwn && props.children}
+            {canExpire && (
+              <Button changes onClick={() => setExpiring(true)}>
+                {t('sessions.expire')}
+              </Button>
+            )}
           </div>
-        )}
-        {detail !== null && detail.session === null && <p className="text-ink-2">{t('sessions.ended')}</p>}
-        {detail !== null && detail.session !== null && (
-          <>
-            <SessionDetails session={detail.session} atMs={detail.atMs} />
-            <div className="flex flex-wrap gap-2 empty:hidden">
-              {!detail.session.isOwn && fault.button(hexId(id), t('faults.client.open'))}
-              {canExpire && (
-                <Button changes onClick={() => setExpiring(true)}>
-                  {t('sessions.expire')}
-                </Button>
-              )}
-            </div>
-            <Ephemerals detail={detail} total={detail.session.ephemerals} />
-            <Watches detail={detail} />
-            <ExpireDialog
-              open={expiring}
-              session={detail.session}
-              ephemerals={detail.ephemerals}
-              onClose={() => setExpiring(false)}
-              onExpired={() => {
-                refetch();
-                props.onExpired();
-              }}
-            />
-          </>
-        )}
-        {hasLog && <RecentEntries session={id} />}
-      </ScrollRegion>
-      {fault.dialog}
-    </aside>
+          <Section title={t('sessions.session', { id: hexId(id) })}>
+            <SessionFacts session={session} atMs={detail.atMs} />
+          </Section>
+          <Ephemerals detail={detail} total={session.ephemerals} />
+          <Watches detail={detail} />
+          <ExpireDialog
+            open={expiring}
+            session={session}
+            ephemerals={detail.ephemerals}
+            onClose={() => setExpiring(false)}
+            onExpired={refetch}
+          />
+        </>
+      )}
+      {hasLog && (
+        <a
+          href={routeHash({ screen: 'log', index: null, member: null, question })}
+          className="text-xs text-accent hover:underline"
+        >
+          {t('log.allOfSession')}
+        </a>
+      )}
+    </>
   );
 }
 
-function SessionDetails({ session, atMs }: { readonly session: SessionView; readonly atMs: number }) {
+/** Every client has the identity of its IP address, which is no login. */
+function identitiesText(identities: NonNullable<ConnectedClient['identities']>, noLogin: string): string {
+  const names = identities.map(({ scheme, id }) => (id === '' ? scheme : `${scheme}:${id}`));
+  return [...(identities.every(({ scheme }) => scheme === 'ip') ? [noLogin] : []), ...names].join(', ');
+}
+
+function SessionFacts({ session, atMs }: { readonly session: SessionView; readonly atMs: number }) {
   const t = useTranslate();
   const { elapsed, count, duration, dateTime } = useFormats();
-  const localize = useLocalize();
   const { client, member, timeoutMs } = session;
   const unknown = t('sessions.notReported');
   const facts: Fact[] = [
@@ -122,31 +129,13 @@ function SessionDetails({ session, atMs }: { readonly session: SessionView; read
           max: duration(client.latencyMs.max),
         }),
       },
-      {
-        name: t('sessions.login'),
-        value:
-          client.identities?.map(({ scheme, id }) => (id === '' ? scheme : `${scheme}:${id}`)).join(', ') ??
-          unknown,
-        mono: client.identities !== null,
-      },
     );
+    facts.unshift({
+      name: t('sessions.login'),
+      value: client.identities === null ? unknown : identitiesText(client.identities, t('clients.noLogin')),
+    });
   }
-  return (
-    <div>
-      {session.name !== undefined && <p className="mb-2 font-medium break-words">{localize(session.name)}</p>}
-      {session.isOwn && <p className="mb-2 text-ink-2">{t('sessions.ownLong')}</p>}
-      <FactList facts={facts} />
-    </div>
-  );
-}
-
-function Section(props: { readonly title: string; readonly children: ReactNode }) {
-  return (
-    <section>
-      <h4 className="mb-1 text-xs font-medium text-ink-3">{props.title}</h4>
-      {props.children}
-    </section>
-  );
+  return <FactList facts={facts} />;
 }
 
 function Ephemerals({ detail, total }: { readonly detail: SessionDetail; readonly total: number }) {

@@ -5,6 +5,7 @@ import type { SessionList } from '#api/tree/sessions.ts';
 import type { Failure } from '#renderer/store/failure.ts';
 import { selectIsLive } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
+import { useIsPageVisible } from '../../shared/commands/use-polled-query.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
 
 const pageSize = 1_000;
@@ -26,7 +27,8 @@ const emptySnapshot: SessionsSnapshot = { sessions: null, atMs: 0, source: null,
 
 export function useSessions(): { readonly snapshot: SessionsSnapshot; readonly refresh: () => void } {
   const { sendCommand } = useOperations();
-  const live = useSelect(selectIsLive);
+  const isVisible = useIsPageVisible();
+  const live = useSelect(selectIsLive) && isVisible;
   const [snapshot, setSnapshot] = useState(emptySnapshot);
   const timer = useRef<ReturnType<typeof setTimeout> | null>(null);
   const generation = useRef(0);
