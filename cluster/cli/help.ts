@@ -18,7 +18,8 @@ const examples = () => `Examples:
 
 /** `heal` and `repair` are listed under `fault`. */
 const groups: Readonly<Record<string, string>> = {
-  'Local ensemble: drills and faults': 'up drill test fault explain partition directory workload check',
+  'Local ensemble: drills and faults':
+    'up drill test fault explain requests partition directory workload check',
   'Local ensemble: administration':
     'start stop kill restart pause resume member transfer campaign snapshot server logs settings autopilot certificates rebuild reset archive',
   'Your cluster: inspect (with --connection; without it, the local ensemble)':

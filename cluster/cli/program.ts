@@ -68,6 +68,7 @@ export const commandModules: readonly CommandModule[] = [
     names: ['session', 'watches'],
     load: async () => (await import('./znodes/sessions.ts')).addSessionCommands,
   },
+  { names: ['requests'], load: async () => (await import('./requests/requests.ts')).addRequestsCommand },
   { names: ['drill'], load: async () => (await import('./drills/commands.ts')).addDrillCommands },
   { names: ['rehearse'], load: async () => (await import('./drills/rehearse.ts')).addRehearseCommand },
   {

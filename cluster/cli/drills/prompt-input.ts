@@ -38,7 +38,7 @@ export function parsePromptInput(typed: string): PromptInput {
   if (subcommand !== undefined) return { kind: 'command', args: ['drill', subcommand, ...rest] };
   if (first === 'up' || (first === 'drill' && rest[0] === 'run'))
     return { kind: 'invalid', reason: 'Finish this drill first, or type abort.' };
-  if (first === 'logs' && rest.some((word) => /^(-f|--follow$)/.test(word)))
+  if ((first === 'logs' || first === 'requests') && rest.some((word) => /^(-f|--follow$)/.test(word)))
     return { kind: 'invalid', reason: 'Following would block this prompt. Run it in another terminal.' };
   return { kind: 'command', args: [first, ...rest] };
 }

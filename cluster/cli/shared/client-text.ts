@@ -1,0 +1,51 @@
+/** Describes the clients of a local ensemble, and their watches that have fired. */
+
+import type { ClientReference, ClientView, FiredWatchView } from '#api/clients/clients.ts';
+import { durationText } from '#base/duration-text.ts';
+import { clockTime } from '#base/timestamp.ts';
+import { countText } from './count-text.ts';
+import { groupBy } from './group-by.ts';
+import { singleLine } from './request-text.ts';
+import { shown } from './wording.ts';
+
+const firedWatchesShownMax = 20;
+
+/** Its name, and its process unless the name has that. */
+export function clientText({ name, process }: ClientReference): string {
+  const text = singleLine(name);
+  return process === null || text.endsWith(`(pid ${process.pid})`)
+    ? text
+    : `${text} (${singleLine(process.program)}, pid ${process.pid})`;
+}
+
+/** Such as `connected, 12 requests, 3 errors, 1 watch`. */
+export function clientFacts({ state, requests, failures, watches, ephemerals, ended }: ClientView): string {
+  return [
+    state,
+    countText(requests, 'request'),
+    ...(failures > 0 ? [countText(failures, 'error')] : []),
+    ...(watches > 0 ? [countText(watches, 'watch', 'watches')] : []),
+    ...(ephemerals > 0 ? [countText(ephemerals, 'ephemeral znode')] : []),
+    ...(ended === null
+      ? []
+      : [
+          `${countText(ended.count, 'ended session')} (${ended.count > 1 ? 'mean ' : ''}lifetime ${shown(durationText(ended.lifetimeMs))})`,
+        ]),
+  ].join(', ');
+}
+
+/** One line for each path, and below it one for each client. */
+export function firedWatchLines(watches: readonly FiredWatchView[]): readonly string[] {
+  const listed = watches.slice(0, firedWatchesShownMax);
+  const byPath = groupBy(listed, ({ path, kind }) => `${singleLine(path)} (${kind})`);
+  return [
+    ...[...byPath].flatMap(([path, onPath]) => [
+      path,
+      ...onPath.map(
+        ({ client, firedAtMs, text }) =>
+          `  ${singleLine(client.name)}: fired at ${clockTime(firedAtMs)}, ${shown(text)}`,
+      ),
+    ]),
+    ...(watches.length > listed.length ? [`and ${watches.length - listed.length} more`] : []),
+  ];
+}
