@@ -28,6 +28,7 @@ import {
 } from '../shared/instance-client.ts';
 import { parsePositiveInteger, parseSince } from '../shared/option-values.ts';
 import { type CliFailure, formatOf, printResult } from '../shared/outcome.ts';
+import { singleLine } from '../shared/request-text.ts';
 import { table } from '../shared/table.ts';
 import { muster } from '../shared/wording.ts';
 
@@ -162,7 +163,21 @@ async function search(
 function pageText(page: LogPage, { index, term, commit, committed }: EngineTerms): string {
   const rows = page.entries.flatMap((entry) => [entryRow(entry, page, committed), ...partRows(entry)]);
   return [
-    table([[index, term, 'zxid', 'time (UTC)', 'state', 'operation', 'path', 'session', 'bytes'], ...rows]),
+    table([
+      [
+        index,
+        term,
+        'zxid',
+        'time (UTC)',
+        'state',
+        'operation',
+        'path',
+        'session',
+        'bytes',
+        ...clientHeading(page.entries),
+      ],
+      ...rows,
+    ]),
     '',
     `Member ${page.member} has entries ${page.first} to ${page.last}; ${commit} ${index} ${page.commit}, applied ${index} ${page.applied}.`,
   ].join('\n');
@@ -177,7 +192,20 @@ function transactionsText({ member, first, last, applied, entries }: LogPage, fi
   });
   const total = countIndexes(files.ranges);
   return [
-    table([['zxid', 'epoch', 'time (UTC)', 'state', 'operation', 'path', 'session', 'bytes'], ...rows]),
+    table([
+      [
+        'zxid',
+        'epoch',
+        'time (UTC)',
+        'state',
+        'operation',
+        'path',
+        'session',
+        'bytes',
+        ...clientHeading(entries),
+      ],
+      ...rows,
+    ]),
     '',
     total === 0
       ? `Member ${member} has no logged transactions.`
@@ -208,11 +236,15 @@ function entryRow(
     entry.timeMs === null ? '-' : new Date(entry.timeMs).toISOString().slice(11, 23),
     states[entryState(entry, page)],
     withRejection(entry.operation, rejectionOf(entry)),
-    entry.path ?? '-',
+    singleLine(entry.path ?? '-'),
     entry.session === null ? '-' : hexId(entry.session),
     String(entry.sizeBytes),
+    singleLine(entry.client ?? ''),
   ];
 }
+
+const clientHeading = (entries: readonly LogEntryView[]): readonly string[] =>
+  entries.some(({ client }) => client !== undefined) ? ['client'] : [];
 
 /** Rows for the operations of a `multi`. */
 function partRows({ parts, result }: LogEntryView): readonly (readonly string[])[] {

@@ -2,17 +2,11 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Command } from 'commander';
+import { type ClientView, clientsListedMax, type FiredWatchView } from '#api/clients/clients.ts';
 import { unavailableReason } from '#api/engine/engine-capabilities.ts';
-import { type RatedSession, withRates } from '#api/tree/session-rates.ts';
-import {
-  type SessionDetail,
-  type SessionList,
-  type SessionView,
-  sessionsListedMax,
-  type WatchList,
-} from '#api/tree/sessions.ts';
+import { withRates } from '#api/tree/session-rates.ts';
+import { type SessionList, type SessionView, sessionsListedMax } from '#api/tree/sessions.ts';
 import { assert } from '#base/assert.ts';
-import { durationText } from '#base/duration-text.ts';
 import { hexId } from '#base/ids.ts';
 import { ok, type Result } from '#base/result.ts';
 import { countText } from '../shared/count-text.ts';
@@ -30,11 +24,12 @@ import {
   withTargetOptions,
 } from '../shared/instance-connection.ts';
 import { type CliFailure, formatOf, printResult } from '../shared/outcome.ts';
-import { table } from '../shared/table.ts';
 import { muster, shown } from '../shared/wording.ts';
+import { type FiredWatches, sessionListText, sessionText, watchesText } from './session-text.ts';
 
 /** Longer than the time for which the responses of a remote server are reused. */
 const rateIntervalMs = { local: 1_000, remote: 5_500 };
+const firedWatchesMax = 1_000;
 
 export function addSessionCommands(program: Command): void {
   const command = program.command('session').description('list, inspect and expire client sessions');
@@ -58,7 +53,7 @@ export function addSessionCommands(program: Command): void {
     .addHelpText('after', `\nExample:\n  $ ${muster()} session expire 0x100000004`)
     .action(expire);
   withTargetOptions(program.command('watches'))
-    .description('list watched paths and their sessions')
+    .description('list watched paths and their sessions, and on a local ensemble the watches that have fired')
     .argument('[text]', 'only paths that contain this text, and recursive watches on its ancestors', '')
     .addHelpText('after', `\nExample:\n  $ ${muster()} watches /locks`)
     .action(listWatches);
@@ -68,12 +63,47 @@ async function list(options: TargetOptions & { readonly rates?: true }): Promise
   await withTarget(options, async (client) => {
     const response = await (options.rates ? measureRates(client) : allSessions(client));
     if (!response.ok) return response;
+    const clients = await readClients(client);
+    if (!clients.ok) return clients;
     printResult(formatOf(options), {
-      human: describeList(response.value),
-      json: { ...response.value },
+      human: sessionListText(response.value, clients.value),
+      json: { ...response.value, clients: clients.value },
     });
     return ok(null);
   });
+}
+
+/** Undefined on a remote connection, where Muster sees no requests. */
+async function readClients({
+  send,
+  connection,
+}: TargetClient): Promise<Result<readonly ClientView[] | undefined, CliFailure>> {
+  if (connection !== null) return ok(undefined);
+  const listed = await send('client.list', { client: null, count: clientsListedMax });
+  return listed.ok ? ok(listed.value.clients) : listed;
+}
+
+/** Undefined on a remote connection, and if Muster has not seen the session. */
+async function readOwner(
+  { send, connection }: TargetClient,
+  session: string,
+): Promise<Result<ClientView | undefined, CliFailure>> {
+  if (connection !== null) return ok(undefined);
+  const listed = await send('client.list', { client: hexId(session), count: 1 });
+  if (listed.ok) return ok(listed.value.clients[0]);
+  return listed.error.code === 'refused' ? ok(undefined) : listed;
+}
+
+/** Undefined on a remote connection. */
+async function readFired(
+  { send, connection }: TargetClient,
+  filter: { readonly client: string | null; readonly matches: (watch: FiredWatchView) => boolean },
+): Promise<Result<FiredWatches | undefined, CliFailure>> {
+  if (connection !== null) return ok(undefined);
+  const fired = await send('watch.fired', { path: null, client: filter.client, count: firedWatchesMax });
+  if (!fired.ok) return fired;
+  const { watches, total } = fired.value;
+  return ok({ watches: watches.filter(filter.matches), more: total > watches.length });
 }
 
 async function measureRates(client: TargetClient): Promise<Result<SessionList, CliFailure>> {
@@ -100,11 +130,17 @@ async function show(session: string, options: TargetOptions): Promise<void> {
   await withTarget(options, async (client) => {
     const response = await client.send('session.show', { session });
     if (!response.ok) return response;
+    const owner = await readOwner(client, session);
+    if (!owner.ok) return owner;
+    const fired =
+      owner.value === undefined
+        ? ok(undefined)
+        : await readFired(client, { client: `#${owner.value.id}`, matches: (it) => it.session === session });
+    if (!fired.ok) return fired;
+    const detail = { ...response.value, owner: owner.value, fired: fired.value };
     printResult(formatOf(options), {
-      human:
-        describeSession(session, response.value) +
-        (response.value.session === null ? '' : await watchLimits(client)),
-      json: { ...response.value },
+      human: sessionText(session, detail) + (detail.session === null ? '' : await watchLimits(client)),
+      json: detail,
     });
     return ok(null);
   });
@@ -150,9 +186,14 @@ async function listWatches(text: string, options: TargetOptions): Promise<void> 
   await withTarget(options, async (client) => {
     const response = await client.send('watch.list', { text, member: null, count: sessionsListedMax });
     if (!response.ok) return response;
+    const clients = await readClients(client);
+    if (!clients.ok) return clients;
+    const fired = await readFired(client, { client: null, matches: ({ path }) => path.includes(text) });
+    if (!fired.ok) return fired;
+    const watches = { ...response.value, fired: fired.value };
     printResult(formatOf(options), {
-      human: describeWatches(response.value) + (await watchLimits(client)),
-      json: { ...response.value },
+      human: watchesText(watches, clients.value) + (await watchLimits(client)),
+      json: watches,
     });
     return ok(null);
   });
@@ -162,78 +203,4 @@ async function watchLimits({ send, connection }: TargetClient): Promise<string> 
   const view = connection === null ? await send('ensemble.read', {}) : ok({ engine: 'zookeeper' } as const);
   const reason = view.ok ? unavailableReason(view.value.engine, 'watchDetails') : null;
   return reason === null ? '' : `\n\n${shown(reason)}`;
-}
-
-function describeList({ sessions, total, member, leads }: SessionList): string {
-  if (total === 0) return 'No sessions.';
-  const rateHeading = sessions.some((session) => 'perSecond' in session) ? ['requests/s'] : [];
-  return [
-    table([
-      ['session', 'client', 'member', 'timeout', 'expires in', 'ephemerals', ...rateHeading, 'name'],
-      ...sessions.map(rowOf),
-    ]),
-    ...(leads ? [] : ['', `Sessions do not expire while there is no leader. Source: member ${member}.`]),
-  ].join('\n');
-}
-
-function rowOf(session: SessionView & Partial<RatedSession>) {
-  const { id, name = '', client, member, timeoutMs, expiresInMs, ephemerals, isOwn, perSecond } = session;
-  const address = client.kind === 'connected' ? client.address : client.kind;
-  return [
-    hexId(id),
-    isOwn ? `${address} (the console)` : address,
-    String(member ?? '-'),
-    timeoutMs === null ? '-' : durationText(timeoutMs),
-    expiresInMs === null ? '-' : durationText(expiresInMs),
-    String(ephemerals),
-    ...(perSecond === undefined ? [] : [perSecond?.toFixed(1) ?? '-']),
-    name,
-  ];
-}
-
-function describeSession(id: string, { session, ephemerals, watches, watchError }: SessionDetail): string {
-  if (session === null) return `Session ${hexId(id)} does not exist or has expired.`;
-  const more = session.ephemerals - ephemerals.length;
-  const watchCount = session.client.kind === 'connected' ? session.client.watches : null;
-  const total = watchCount === null ? '' : `, of ${countText(watchCount, 'watch', 'watches')}`;
-  return [
-    describeList({ sessions: [session], total: 1, next: null, atMs: 0, member: 0, applied: 0, leads: true }),
-    ...section('Ephemeral znodes', [...ephemerals, ...(more > 0 ? [`and ${more} more`] : [])]),
-    ...section('Watches', [
-      ...watches.map(({ path, kinds }) => (kinds.length === 0 ? path : `${path} (${kinds.join(', ')})`)),
-      ...(watches.length < sessionsListedMax
-        ? []
-        : [`Only the first ${sessionsListedMax} paths are listed${total}.`]),
-    ]),
-    ...section(
-      'Watches could not be listed',
-      watchError ? [`${shown(watchError.what)} ${shown(watchError.todo)}`] : [],
-    ),
-  ].join('\n');
-}
-
-function section(title: string, lines: readonly string[]): readonly string[] {
-  return lines.length === 0 ? [] : ['', `${title}:`, ...lines.map((line) => `  ${line}`)];
-}
-
-function describeWatches({ paths, more, errors = [] }: WatchList): string {
-  const rows = paths.flatMap(({ path, total, watchers }) =>
-    watchers.map(({ session, member, kinds }, index) => [
-      index === 0 ? path : '',
-      hexId(session),
-      String(member),
-      kinds.join(', ') || '-',
-      index === 0 && total > watchers.length ? `and ${total - watchers.length} more` : '',
-    ]),
-  );
-  return [
-    rows.length === 0 ? 'No watches found.' : table([['path', 'session', 'member', 'type', ''], ...rows]),
-    ...(more
-      ? ['', `Only the first ${paths.length} paths are listed. Specify part of a path to filter them.`]
-      : []),
-    ...section(
-      'The watches of some members are not listed',
-      errors.map(({ what, todo }) => `${shown(what)} ${shown(todo)}`),
-    ),
-  ].join('\n');
 }
