@@ -6,7 +6,7 @@ import type { AccountOpening, Lanes } from '#api/history/timeline.ts';
 import { durationText } from '#base/duration-text.ts';
 import { hexId } from '#base/ids.ts';
 import { ok } from '#base/result.ts';
-import { clockTime } from '#base/timestamp.ts';
+import { clockTime, timestampText } from '#base/timestamp.ts';
 import { accountMessages } from '#i18n/messages/account.en.ts';
 import { countText } from '../shared/count-text.ts';
 import { withInstance, withPracticeOptions } from '../shared/instance-client.ts';
@@ -136,7 +136,13 @@ function accountBlocks(
       'Events',
       events.map((event) => `${clockTime(event.atMs)}  ${shown(event.text)}`),
     ),
+    section('Requests', [requestsCommand(atMs, endedAtMs) + dataOption(options)]),
   ];
+}
+
+function requestsCommand(fromMs: number, toMs: number | null): string {
+  const until = toMs === null ? '' : ` --until ${timestampText(Math.ceil(toMs))}`;
+  return `${muster()} requests --since ${timestampText(Math.floor(fromMs))}${until}`;
 }
 
 function clientLine({ name, session, text }: ClientGroup): string {
