@@ -9,12 +9,12 @@ import { quoteArgument } from '#control/console-server/invocation.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { countText } from '../shared/count-text.ts';
 import { stored } from '../shared/wording.ts';
+import { requestRows } from './request-rows.ts';
 import {
   hasDetails,
   headlineOf,
   notesOf,
   type ReportedRound,
-  requestRows,
   runsText,
   shownFindings,
   shownOutput,

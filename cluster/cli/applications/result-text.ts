@@ -9,12 +9,12 @@ import { controlName } from '#features/practice/application-test/rules/rounds.ts
 import { table } from '../shared/table.ts';
 import { shown } from '../shared/wording.ts';
 import { columnsOf, fitTerminal, type TerminalSize } from '../shared/wrap.ts';
+import { requestRows } from './request-rows.ts';
 import {
   hasDetails,
   headlineOf,
   notesOf,
   type ReportedRound,
-  requestRows,
   shownFindings,
   shownOutput,
   statusText,

@@ -2,11 +2,11 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { EngineName } from '#api/engine/engines.ts';
-import type { PathEvent, TestFinding } from '#api/faults/application-tests.ts';
+import type { TestFinding } from '#api/faults/application-tests.ts';
 import { durationText } from '#base/duration-text.ts';
 import { withoutSecrets } from '#base/without-secrets.ts';
 import type { CommandRound } from '#features/practice/application-test/round-result.ts';
-import { resultName, shortPath } from '#features/practice/application-test/rules/evidence.ts';
+import { shortPath } from '#features/practice/application-test/rules/evidence.ts';
 import { placeRoundsMax } from '#features/practice/application-test/rules/rounds.ts';
 import { type DisplayText, uniqueTexts } from '#i18n/message.ts';
 import { countText } from '../shared/count-text.ts';
@@ -105,19 +105,6 @@ export function notesOf(result: TestResult): readonly DisplayText[] {
     ),
   ];
 }
-
-/** The header and the rows of the table of a finding's last requests. The times count from the start of the fault. */
-export const requestRows = (events: readonly PathEvent[]): readonly (readonly string[])[] => [
-  ['Time', 'Instance', 'Session', 'Request', 'Path', 'Result'],
-  ...events.map(({ offsetMs, instance, session, request, path, result, count }) => [
-    `${offsetMs < 0 ? '' : '+'}${(offsetMs / 1_000).toFixed(1)} s`,
-    String(instance ?? 'unknown'),
-    session,
-    request === 'sessionEnd' ? '(session ended)' : request,
-    shortPath(path),
-    (request === 'sessionEnd' ? 'deleted' : resultName(result)) + (count > 1 ? `, ${count} times` : ''),
-  ]),
-];
 
 export function shownOutput({ findings, output }: CommandRound) {
   const atFailure = findings.find((it) => it.output !== undefined)?.output;

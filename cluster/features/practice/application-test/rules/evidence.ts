@@ -22,11 +22,6 @@ export const shortPath = (path: string): string =>
     name.length > nameLengthMax ? `${name.slice(0, nameLengthMax - 19)}…${name.slice(-18)}` : name,
   );
 
-/** An error has the name that the clients give it, such as NodeExists. */
-export const resultName = (result: string): string =>
-  ({ ok: 'OK', lost: 'reply lost', failed: 'failed' })[result] ??
-  result.replace(/^./, (it) => it.toUpperCase());
-
 export function withEvidence(finding: TestFinding, run: RunRecord): TestFinding {
   const events = eventsOf(finding, run);
   if (events.length === 0) return finding;

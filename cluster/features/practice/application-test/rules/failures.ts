@@ -3,11 +3,11 @@
 import type { TestFinding } from '#api/faults/application-tests.ts';
 import { durationText } from '#base/duration-text.ts';
 import { sequenceOf } from '#base/lock-recipes.ts';
+import { resultName } from '#base/request-kinds.ts';
 import { isWriteKind } from '#engine/observation/traced-requests.ts';
 import { joinText } from '#i18n/message.ts';
 import { applicationTestMessages as messages } from '#i18n/messages/application-test.en.ts';
 import { reactionMs } from '../../client-history/recovery-rules.ts';
-import { resultName } from './evidence.ts';
 import { type Expectation, longestPeriodMs } from './expectation.ts';
 import { exactKey, similarKeys } from './keys.ts';
 import { type Loop, observationMs } from './loops.ts';
