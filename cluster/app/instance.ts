@@ -168,7 +168,7 @@ async function openConsole(
   scope.add(supervisor.onEvent(({ kind }) => kind === 'ensembleReset' && znodes.forgetZxid()));
   const isUnassisted = options.run?.unassisted === true;
   const visible = isUnassisted ? unassistedSupervisor(supervisor, scope) : supervisor;
-  const metrics = new MetricRecorder(visible);
+  const metrics = new MetricRecorder(visible, () => supervisor.accounts.clients.requests.totals);
   scope.add(() => metrics.close());
   if (options.run === null) metrics.start();
   const limits = options.run === null ? liveRecordingLimits : drillRecordingLimits;

@@ -1,4 +1,4 @@
-/** Schemas for member and workload time series. */
+/** Schemas for the time series of the members, the workload and the recorded requests. */
 import { z } from 'zod';
 import { ensembleEvent } from './ensemble-event.ts';
 
@@ -49,13 +49,34 @@ export const clientMetrics = [
   'clientReadP999',
 ] as const;
 export type ClientMetric = (typeof clientMetrics)[number];
-export type Metric = MemberMetric | ClientMetric;
+
+/** From the record of requests of a local ensemble, without those of the console. */
+export const operationMetrics = [
+  'getData',
+  'getChildren',
+  'exists',
+  'create',
+  'setData',
+  'delete',
+  'multi',
+  'otherOperations',
+] as const;
+export const errorMetrics = [
+  'noNode',
+  'nodeExists',
+  'badVersion',
+  'noAuth',
+  'noReply',
+  'otherErrors',
+] as const;
+export type RequestMetric = (typeof operationMetrics)[number] | (typeof errorMetrics)[number];
+export type Metric = MemberMetric | ClientMetric | RequestMetric;
 
 /** One value per timestamp of the block; null marks a missing sample. */
 const metricColumn = z.object({
-  /** Null for workload metrics. */
+  /** Null for the metrics of the workload and of the recorded requests. */
   member: z.number().nullable(),
-  metric: z.enum([...memberMetrics, ...clientMetrics]),
+  metric: z.enum([...memberMetrics, ...clientMetrics, ...operationMetrics, ...errorMetrics]),
   values: z.array(z.number().nullable()),
 });
 export type MetricColumn = z.infer<typeof metricColumn>;

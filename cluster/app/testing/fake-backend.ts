@@ -25,7 +25,7 @@ export function fakeBackend(parts: {
       },
     },
     drills: noDrills,
-    metrics: new MetricRecorder(parts.supervisor),
+    metrics: new MetricRecorder(parts.supervisor, () => ({ byOperation: new Map(), byError: new Map() })),
     recorder: new EnsembleRecorder(parts.supervisor, liveRecordingLimits),
     localInstances: noLocalInstances,
     connections: noConnections,

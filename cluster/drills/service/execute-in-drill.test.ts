@@ -12,7 +12,7 @@ it('rejects file paths after variables are resolved', async () => {
     supervisor,
     znodes: new FakeZnodes(),
     drills: noDrills,
-    metrics: new MetricRecorder(supervisor),
+    metrics: new MetricRecorder(supervisor, () => ({ byOperation: new Map(), byError: new Map() })),
     localInstances: noLocalInstances,
     connections: noConnections,
     recorder: new EnsembleRecorder(supervisor, liveRecordingLimits),

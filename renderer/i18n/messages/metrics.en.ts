@@ -53,6 +53,13 @@ export const en = {
     "Client-side latency, measured from each operation's scheduled start. An operation with no response is counted at its timeout.",
   'metrics.requests': 'Requests',
   'metrics.requests.help': 'Client requests received by a member per second.',
+  'metrics.operations': 'Requests by operation',
+  'metrics.operations.help':
+    "Requests per second in the whole ensemble, without pings and without the console's own.",
+  'metrics.errors': 'Errors',
+  'metrics.errors.help':
+    'Failed requests per second, by result. An exists on a missing znode counts as NoNode. NoReply means that the connection ended first.',
+  'metrics.other': 'Other',
   'metrics.writeTimes': 'Write latency',
   'metrics.writeTimes.help':
     'Time from receiving a write to sending the response, excluding client network latency.',

@@ -54,6 +54,12 @@ export const zh = {
   'metrics.clientTimes.help': '客户端侧延迟，从操作的计划开始时间算起。未得到响应的操作按超时时间计算。',
   'metrics.requests': '请求数',
   'metrics.requests.help': '最近一秒内所有客户端发给该成员的请求数。',
+  'metrics.operations': '按操作分类的请求',
+  'metrics.operations.help': '整个集群每秒的请求数，不含 ping 和控制台自身的请求。',
+  'metrics.errors': '错误',
+  'metrics.errors.help':
+    '每秒失败的请求数，按结果分类。对不存在的 znode 执行 exists 计为 NoNode。NoReply 表示连接在回复之前已结束。',
+  'metrics.other': '其他',
   'metrics.writeTimes': '写延迟',
   'metrics.writeTimes.help': '从写请求到达成员到给出响应的时间，不含与客户端之间的网络时间。',
   'metrics.readTimes': '读延迟',

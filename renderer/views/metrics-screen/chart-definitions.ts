@@ -1,6 +1,12 @@
 /** Definitions of the metric charts: source, unit and aggregation. */
 import { byImplementation, type EngineName } from '#api/engine/engines.ts';
-import type { ClientMetric, MemberMetric } from '#api/history/metrics.ts';
+import {
+  type ClientMetric,
+  errorMetrics,
+  type MemberMetric,
+  operationMetrics,
+  type RequestMetric,
+} from '#api/history/metrics.ts';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 import type { MetricQuantile } from '#renderer/store/metrics-preferences.ts';
 
@@ -12,6 +18,12 @@ export type Aggregation = 'sum' | 'highest';
 interface ClientChart {
   readonly kind: 'clients';
   readonly lines: readonly { readonly metric: ClientMetric; readonly label: LabelKey }[];
+}
+
+/** One line for each operation or error in the record of requests. */
+interface RequestChart {
+  readonly kind: 'requests';
+  readonly metrics: readonly RequestMetric[];
 }
 
 interface MemberChart {
@@ -37,7 +49,7 @@ export interface MetricChart {
   readonly title: LabelKey;
   readonly help: LabelKey;
   readonly unit: MetricUnit;
-  readonly source: ClientChart | MemberChart | QuantileChart;
+  readonly source: ClientChart | RequestChart | MemberChart | QuantileChart;
 }
 
 const memberSource = (metric: MemberMetric, aggregation: Aggregation): MemberChart => ({
@@ -101,6 +113,20 @@ const metricCharts: readonly MetricChart[] = [
     help: 'metrics.requests.help',
     unit: 'perSecond',
     source: memberSource('requests', 'sum'),
+  },
+  {
+    name: 'operations',
+    title: 'metrics.operations',
+    help: 'metrics.operations.help',
+    unit: 'perSecond',
+    source: { kind: 'requests', metrics: operationMetrics },
+  },
+  {
+    name: 'errors',
+    title: 'metrics.errors',
+    help: 'metrics.errors.help',
+    unit: 'perSecond',
+    source: { kind: 'requests', metrics: errorMetrics },
   },
   {
     name: 'writeTimes',

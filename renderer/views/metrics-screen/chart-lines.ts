@@ -1,5 +1,6 @@
 /** Builds a chart's series, either per member or aggregated. */
-import type { MemberMetric } from '#api/history/metrics.ts';
+import { errorMetrics, type MemberMetric, type RequestMetric } from '#api/history/metrics.ts';
+import { resultName } from '#base/request-kinds.ts';
 import type { Translate } from '#renderer/i18n/translate.ts';
 import type { MetricWindow } from '#renderer/store/metric-window.ts';
 import {
@@ -52,6 +53,13 @@ export function buildChartLines(
       values: span.values(null, metric) ?? emptySeries,
     }));
   }
+  if (source.kind === 'requests') {
+    return source.metrics.map((metric, index) => ({
+      label: requestLabel(metric, t),
+      ...lineStyle(index),
+      values: span.values(null, metric) ?? emptySeries,
+    }));
+  }
   if (choice.grouping === 'members') {
     const metric = source.kind === 'members' ? source.metric : atQuantile(source.metrics, choice.quantile);
     return members.map((member) => ({
@@ -74,6 +82,12 @@ export function buildChartLines(
     const label = t(quantileLabel(quantile));
     return metric === undefined ? [] : [{ label, ...lineStyle(index), values: aggregate(metric, 'highest') }];
   });
+}
+
+/** Operations and errors have the names of the protocol in every language. */
+function requestLabel(metric: RequestMetric, t: Translate): string {
+  if (metric === 'otherOperations' || metric === 'otherErrors') return t('metrics.other');
+  return errorMetrics.some((error) => error === metric) ? resultName(metric) : metric;
 }
 
 /** Falls back to the nearest lower quantile that is measured. */

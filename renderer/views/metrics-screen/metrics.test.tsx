@@ -19,12 +19,21 @@ const minute: MetricBlock = {
   })),
 };
 
+const requestColumns = (['getData', 'otherOperations', 'noAuth'] as const).map((metric, index) => ({
+  member: null,
+  metric,
+  values: minute.timesMs.map(() => index + 1),
+}));
+
 beforeEach(async () => {
   scripted = new ScriptedConsole();
   const lanes = sampleLanes();
   const marks = lanes.marks.map((mark) => ({ ...mark, atMs: noon + 30_000, label: 'Member 2 killed' }));
   scripted.server.responses.set('lanes.read', { ...lanes, marks });
-  scripted.server.metrics = { blocks: [minute], events: [] };
+  scripted.server.metrics = {
+    blocks: [{ ...minute, columns: [...minute.columns, ...requestColumns] }],
+    events: [],
+  };
   render(scripted.open('#/metrics'));
   await scripted.advance(100);
 });
@@ -39,9 +48,14 @@ const legendOf = (title: string) =>
     .closest('figure')
     ?.querySelector('figcaption')?.textContent;
 
-it('shows six charts, with the latest values and a dash for a stopped member', () => {
-  expect(screen.getAllByRole('img', { name: /over time/ })).toHaveLength(6);
+it('shows eight charts, with the latest values and a dash for a stopped member', () => {
+  expect(screen.getAllByRole('img', { name: /over time/ })).toHaveLength(8);
   expect(legendOf('Sessions')).toBe('SessionsMember 110Member 2–');
+});
+
+it('shows the requests by operation and the errors by result', () => {
+  expect(legendOf('Requests by operation')).toMatch(/getData1\/s.*Other2\/s/);
+  expect(legendOf('Errors')).toContain('NoAuth3/s');
 });
 
 it('aggregates members, hides charts and saves the grouping', async () => {

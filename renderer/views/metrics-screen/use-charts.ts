@@ -17,9 +17,9 @@ const packets: MetricChart = {
 /** These need only `srvr`, which every server allows. */
 const srvrCharts = ['unanswered', 'lag', 'term', 'entries', 'connections', 'znodes'];
 
-/** Shown until the user chooses: load, latency, and the usual causes and effects of high latency. */
+/** Shown until the user chooses: load, errors, latency, and the usual causes and effects of high latency. */
 const mainCharts = {
-  withMntr: ['requests', 'writeTimes', 'fsync', 'unanswered', 'lag', 'sessions'],
+  withMntr: ['requests', 'operations', 'errors', 'writeTimes', 'fsync', 'unanswered', 'lag', 'sessions'],
   withoutMntr: ['packets', 'unanswered', 'lag', 'term', 'connections', 'znodes'],
 };
 
@@ -42,7 +42,12 @@ export function useCharts(): {
     () =>
       isLocal
         ? chartsOf(engine)
-        : [packets, ...chartsOf(engine).filter(({ source }) => source.kind !== 'clients')],
+        : [
+            packets,
+            ...chartsOf(engine).filter(
+              ({ source }) => source.kind !== 'clients' && source.kind !== 'requests',
+            ),
+          ],
     [engine, isLocal],
   );
   return { available, hidden: hidden ?? available.flatMap(({ name }) => (main.includes(name) ? [] : name)) };

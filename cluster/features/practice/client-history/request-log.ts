@@ -2,7 +2,7 @@
 
 import type { RequestGap } from '#api/clients/requests.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
-import { isWriteOperation } from '#base/request-kinds.ts';
+import { isEventOperation, isFailure, isWriteOperation } from '#base/request-kinds.ts';
 import { eventExchange } from '#engine/observation/exchange.ts';
 import type { RequestOrigin } from '#engine/observation/request-recorder.ts';
 import { recordPeriodMsMax, type TrafficReport } from '#engine/observation/traffic-report.ts';
@@ -31,8 +31,8 @@ export class RequestLog {
       ({ entry }) => (isWriteOperation(entry.operation) && !isTally(entry) && entry.zxid) || [],
     ),
   );
-  /** The requests of all clients but the console's, by operation, and the failures among them. They never decrease. */
-  readonly totals = { byOperation: new Map<Row['entry']['operation'], number>(), failures: 0 };
+  /** The requests of all clients but the console's, by operation, and their failures by result. They never decrease. */
+  readonly totals = { byOperation: new Map<string, number>(), byError: new Map<string, number>() };
   readonly #source: Pick<ClientSource, 'nowMs' | 'monotonicMs'>;
   readonly #clientOf: (origin: RequestOrigin) => Client;
   readonly #counts = new Map<Client, RequestCounts>();
@@ -161,13 +161,12 @@ export class RequestLog {
 
   #addRow(origin: RowOrigin, entry: Row['entry']): void {
     const tally = tallyOfRow(this.rows.add(origin, entry));
-    const counts = this.countsOf(origin.client);
-    const { failures } = counts;
-    counts.add(tally);
-    if (origin.client.role === 'console') return;
-    const { byOperation } = this.totals;
-    byOperation.set(tally.operation, (byOperation.get(tally.operation) ?? 0) + tally.count);
-    this.totals.failures += counts.failures - failures;
+    this.countsOf(origin.client).add(tally);
+    const { operation, result, count } = tally;
+    if (origin.client.role === 'console' || isEventOperation(operation)) return;
+    const { byOperation, byError } = this.totals;
+    byOperation.set(operation, (byOperation.get(operation) ?? 0) + count);
+    if (isFailure(result)) byError.set(result, (byError.get(result) ?? 0) + count);
   }
 
   #readClockOffset(): number {

@@ -11,7 +11,7 @@ let recorder: MetricRecorder;
 
 beforeEach(() => {
   supervisor = new FakeSupervisor();
-  recorder = new MetricRecorder(supervisor);
+  recorder = new MetricRecorder(supervisor, () => ({ byOperation: new Map(), byError: new Map() }));
 });
 afterEach(() => recorder.close());
 

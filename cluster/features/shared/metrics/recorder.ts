@@ -1,5 +1,5 @@
 /**
- * Records member and workload metrics: one sample per second for an hour, and downsampled values for a day.
+ * Records member, workload and request metrics: one sample per second for an hour, and downsampled values for a day.
  * Memory use is fixed at a few megabytes for seven members.
  */
 
@@ -10,6 +10,7 @@ import { Scope } from '#base/scope.ts';
 import type { ConsoleSupervisor } from '#control/console-server/ports.ts';
 import { MetricHistory } from './history.ts';
 import { clientMetricValues, freshReport, memberMetricValues, type TimedReport } from './metric-values.ts';
+import { RequestRates, type RequestTotals } from './request-rates.ts';
 import type { MetricValue } from './series.ts';
 
 /** Maximum age of workload statistics, whose intervals are not aligned with sampling. */
@@ -19,6 +20,8 @@ export type MetricSource = Pick<ConsoleSupervisor, 'view' | 'onChange' | 'onEven
 
 export class MetricRecorder extends MetricHistory {
   readonly #source: MetricSource;
+  readonly #requestTotals: () => RequestTotals;
+  readonly #requestRates = new RequestRates();
   readonly #scope = new Scope();
   readonly #previousReports = new Map<number, TimedReport>();
   /** Peak event loop lag per member across all reports since the last sample. */
@@ -26,9 +29,10 @@ export class MetricRecorder extends MetricHistory {
   /** The newest view received since the last sample. Sampling reuses it to avoid evaluating health again. */
   #changedView: EnsembleView | null = null;
 
-  constructor(source: MetricSource) {
+  constructor(source: MetricSource, requestTotals: () => RequestTotals) {
     super(metricStepMs);
     this.#source = source;
+    this.#requestTotals = requestTotals;
   }
 
   start(): void {
@@ -49,7 +53,11 @@ export class MetricRecorder extends MetricHistory {
   }
 
   sample(nowMs: number): void {
-    this.addSample(nowMs, [...this.#sampleMembers(nowMs), ...this.#sampleClients(nowMs)]);
+    this.addSample(nowMs, [
+      ...this.#sampleMembers(nowMs),
+      ...this.#sampleClients(nowMs),
+      ...this.#requestRates.sample(this.#requestTotals(), nowMs),
+    ]);
   }
 
   close(): Promise<void> {

@@ -4,7 +4,7 @@
  */
 import type { Metric, MetricBlock } from '#api/history/metrics.ts';
 
-/** `member` is null for workload metrics. */
+/** `member` is null for the metrics of the workload and of the recorded requests. */
 export interface MetricValue {
   readonly member: number | null;
   readonly metric: Metric;
