@@ -9,6 +9,7 @@ import { addTally, patternKey, type Tally } from '#engine/observation/tallies.ts
 import type { Client } from '../client-history/client-directory.ts';
 import { tallyOfRow } from '../client-history/request-rows.ts';
 import { figuresOf } from './list-requests.ts';
+import { fitting } from './page-size.ts';
 import { type RequestContext, type Selection, select } from './request-filter.ts';
 
 interface Group {
@@ -54,7 +55,7 @@ export function groupRequests(
     perSecond: sum.untilMs - sum.atMs < 1_000 ? null : ((sum.count - 1) * 1_000) / (sum.untilMs - sum.atMs),
   });
   const largest = [...groups.values()].sort((a, b) => b.sum.count - a.sum.count).slice(0, input.count);
-  return ok({ groups: largest.map(view), total: groups.size, gaps: context.clients.requests.gaps });
+  return ok({ groups: fitting(largest.map(view)), total: groups.size, gaps: context.clients.requests.gaps });
 }
 
 type Counted = readonly [Client, Readonly<Tally>];

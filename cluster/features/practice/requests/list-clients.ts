@@ -6,6 +6,7 @@ import type { ApiError } from '#api/errors.ts';
 import { ok, type Result } from '#base/result.ts';
 import type { Client } from '../client-history/client-directory.ts';
 import { endText } from '../client-history/session-text.ts';
+import { fitting } from './page-size.ts';
 import { findClients, type RequestContext } from './request-filter.ts';
 
 const sessionsListedMax = 20;
@@ -65,7 +66,11 @@ export function listClients(
       ),
     };
   };
-  return ok({ clients: shown.map(view), total: found.value.length, unobserved: clients.unobserved.count });
+  return ok({
+    clients: fitting(shown.map(view)),
+    total: found.value.length,
+    unobserved: clients.unobserved.count,
+  });
 }
 
 function stateOf(

@@ -8,6 +8,7 @@ import { requestsMessages as messages } from '#i18n/messages/requests.en.ts';
 import type { ClientService } from '../client-history/client-service.ts';
 import type { Firing } from '../client-history/fired-watches.ts';
 import { commonPrefix, eventsOf } from './changes.ts';
+import { fitting } from './page-size.ts';
 import { findClients, type RequestContext } from './request-filter.ts';
 
 export function listFiredWatches(
@@ -55,7 +56,7 @@ export function listFiredWatches(
       text,
     };
   });
-  return ok({ watches, total: all.length });
+  return ok({ watches: fitting(watches), total: all.length });
 }
 
 /** Reads the record once for all the firings. A `multi` is one change. */

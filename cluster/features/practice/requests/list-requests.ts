@@ -7,6 +7,7 @@ import { ok, type Result } from '#base/result.ts';
 import type { Tally } from '#engine/observation/tallies.ts';
 import { isTally, type Row, tallyOfRow } from '../client-history/request-rows.ts';
 import type { DescribeClient } from './describe-client.ts';
+import { fitting } from './page-size.ts';
 import { type RequestContext, select } from './request-filter.ts';
 
 const summariesMax = 200;
@@ -82,8 +83,11 @@ export function listRequests(
     const untilMs = (isTally(entry) ? entry.untilMs : entry.atMs + entry.durationMs) + origin.clockOffsetMs;
     if (untilMs >= fromMs && entry.atMs + origin.clockOffsetMs <= toMs && matches(entry)) found.push(row);
   }
-  const hasMore = found.length > count;
-  const page = found.slice(0, count);
+  const page = fitting(
+    found.slice(0, count).map((row) => viewOfRow(row, context.describe)),
+    0.7,
+  );
+  const hasMore = found.length > page.length;
   // The sums of the dropped rows belong to the page that has the oldest row.
   const isOldest = after === null ? !hasMore : after === 0;
   const summaries = (isOldest ? [...clients] : []).flatMap((client) =>
@@ -103,7 +107,8 @@ export function listRequests(
         };
       }),
   );
-  const rows = [...summaries.slice(0, summariesMax), ...page.map((row) => viewOfRow(row, context.describe))];
+  const sums = fitting(summaries.slice(0, summariesMax), 0.2);
+  const rows = [...sums, ...page];
   rows.sort((a, b) => a.atMs - b.atMs || a.id - b.id);
   const earliestMs = hasMore && after === null ? (rows[0]?.atMs ?? fromMs) : fromMs;
   const overlaps = (gap: RequestGap) => (gap.toMs ?? earliestMs) >= earliestMs && gap.fromMs <= toMs;
@@ -112,7 +117,7 @@ export function listRequests(
     rows,
     hasMore,
     next,
-    omittedSums: Math.max(0, summaries.length - summariesMax),
+    omittedSums: summaries.length - sums.length,
     gaps: requests.gaps.filter(overlaps),
   });
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { messageBytesMax } from '#api/protocol.ts';
 import { eventExchange } from '#engine/observation/exchange.ts';
 import { tallyOf } from '#engine/observation/tallies.ts';
 import { rowsMax } from '../client-history/request-rows.ts';
@@ -66,6 +67,14 @@ describe('the record', () => {
     await expect(scene.ask('request.list', { client: 'nobody' })).rejects.toThrow(
       'No client matches "nobody".',
     );
+  });
+
+  it('fits a page of the largest rows into one message', async () => {
+    const part = { operation: 'delete', path: `/${'配'.repeat(999)}`, watch: false, result: 'ok' } as const;
+    const scene = (await withClients()).send(1, new Array(20).fill({ parts: new Array(100).fill(part) }));
+    const page = await scene.ask('request.list');
+    expect(Buffer.byteLength(JSON.stringify(page))).toBeLessThan(messageBytesMax);
+    expect([page.hasMore, page.rows.length > 0]).toEqual([true, true]);
   });
 
   it('marks the last moment of a killed member, and lists the connections that it has dropped', async () => {
