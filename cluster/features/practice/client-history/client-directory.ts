@@ -35,7 +35,6 @@ export class Client {
   /** The client that has taken over its sessions and its requests. A collection stands for unrelated clients. */
   successor: Client | null = null;
   isCollection = false;
-  isAwaitingProcess = false;
 
   constructor(id: number, start: { readonly role: Role; readonly name: DisplayText; readonly atMs: number }) {
     this.id = id;
@@ -72,7 +71,7 @@ export class Client {
 
 interface DirectoryHost {
   nowMs(): number;
-  /** Resolves the process of a new session. It may also never call back. */
+  /** Finds the process of a new session, if the system tells it. */
   lookUp(address: string, found: (process: ClientProcess | null) => void): void;
   merged(client: Client, successor: Client): void;
 }
@@ -103,12 +102,8 @@ export class ClientDirectory {
     const { client, role, connection } = session;
     client.sessions.add(session);
     if (role !== 'application') return;
-    client.isAwaitingProcess = true;
     this.#host.lookUp(connection.address, (process) => {
-      client.isAwaitingProcess = false;
-      if (client.successor !== null) return;
-      if (process === null) this.#settle(client);
-      else this.#identify(client, process);
+      if (process !== null && client.successor === null) this.#identify(client, process);
     });
   }
 
@@ -234,7 +229,7 @@ export class ClientDirectory {
   #settle(client: Client): void {
     this.#ended.delete(client);
     const { role, ended, process, ownName } = client;
-    if (client.sessions.size > 0 || client.isCollection || client.isAwaitingProcess) return;
+    if (client.sessions.size > 0 || client.isCollection) return;
     const isShort = ended?.last.end?.kind === 'closed' && ended.totalMs < shortSessionMs;
     if (role !== 'application' && role !== 'example') this.#merge(client, this.#endedOf(role));
     else if (isShort && role === 'application' && process === null && ownName === null)

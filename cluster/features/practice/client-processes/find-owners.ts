@@ -16,6 +16,7 @@ export type Owners = ReadonlyMap<number, ClientProcess>;
 /** Returns the output of a program. It is empty if the program is missing or has found nothing. */
 export type RunProgram = (file: string, args: readonly string[]) => Promise<string>;
 
+const newestMax = 20;
 const timeoutMs = 5_000;
 const outputBytesMax = 16 * 1024 * 1024;
 
@@ -34,12 +35,14 @@ export async function findOwners(addresses: readonly string[], likely: readonly 
 }
 
 function linuxOwners(addresses: readonly string[], likely: readonly number[]): Owners {
+  // Reading the table takes milliseconds, after which a short session may have closed its descriptor.
+  const earlier = new Map(likely.map((pid) => [pid, socketsOf(pid)]));
   const sockets = new Map(socketsAt(addresses));
   const owners = new Map<number, ClientProcess>();
-  const search = (pids: Iterable<number>) => {
+  const search = (pids: readonly number[]) => {
     for (const pid of pids) {
       if (sockets.size === 0) return;
-      const owned = socketsOf(pid).filter((socket) => sockets.has(socket));
+      const owned = (earlier.get(pid) ?? socketsOf(pid)).filter((socket) => sockets.has(socket));
       const line = owned.length === 0 ? '' : orElse(() => readFileSync(`/proc/${pid}/cmdline`, 'utf8'), '');
       const owner = { pid, program: programName(line.split('\0').filter((word) => word !== '')) };
       for (const socket of owned) {
@@ -49,7 +52,11 @@ function linuxOwners(addresses: readonly string[], likely: readonly number[]): O
     }
   };
   search(likely);
-  if (sockets.size > 0) search(processIds());
+  const pids = sockets.size === 0 ? [] : processIds();
+  search(pids.slice(0, newestMax));
+  // Only a connection that still exists is worth a search of all processes.
+  if (sockets.size > 0 && [...socketsAt(addresses).keys()].some((socket) => sockets.has(socket)))
+    search(pids.slice(newestMax));
   return owners;
 }
 

@@ -26,6 +26,7 @@ export function socketsAt(addresses: readonly string[]): ReadonlyMap<string, num
   const sockets = new Map<string, number>();
   // Java connects to an IPv4 address from an IPv6 socket.
   for (const table of ['tcp', 'tcp6']) {
+    if (sockets.size >= ports.size) break;
     const text = orElse(() => readFileSync(`/proc/net/${table}`, 'latin1'), '');
     for (const [, hexPort = '', inode] of text.matchAll(loopbackRow)) {
       const port = Number.parseInt(hexPort, 16);

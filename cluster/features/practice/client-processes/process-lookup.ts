@@ -5,7 +5,7 @@ import { type ClientProcess, findOwners } from './find-owners.ts';
 import { portOf } from './linux-sockets.ts';
 
 /** The searches take at most this share of the time, after a first `burstMs`. */
-const timeShare = 0.02;
+const timeShare = 0.04;
 const burstMs = 300;
 const likelyMax = 8;
 const waitingMax = 20_000;
