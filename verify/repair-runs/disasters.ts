@@ -7,7 +7,7 @@ import type { CommandInput, CommandName, CommandOutput } from '#api/commands.ts'
 import type { EngineName } from '#api/engine/engines.ts';
 import type { MemberView } from '#api/ensemble/ensemble.ts';
 import { faultRequest } from '#api/faults/faults.ts';
-import { restoreRequest } from '#api/recovery/backups.ts';
+import { type RestorePlan, restoreRequest } from '#api/recovery/backups.ts';
 import { unreachable } from '#base/assert.ts';
 import { majorityOf } from '#base/majority.ts';
 import type { SeededRandom } from '#base/seeded-random.ts';
@@ -151,9 +151,15 @@ async function restore(
     existing,
   });
   // The plan of a partial restore is valid only while no client changes its znodes.
-  const run = async () => {
+  const run = async (attemptsLeft = 3): Promise<readonly [RestorePlan, CommandOutput<'backup.restore'>]> => {
     const plan = await send('backup.plan', request);
-    return [plan, await send('backup.restore', { ...request, confirm: plan.id })] as const;
+    try {
+      return [plan, await send('backup.restore', { ...request, confirm: plan.id })];
+    } catch (failure) {
+      // A full restore is refused if it would lose far more than its preview, and an operator then confirms again.
+      if (path !== '/' || attemptsLeft === 1 || !String(failure).includes('the current plan')) throw failure;
+      return run(attemptsLeft - 1);
+    }
   };
   const [plan, restored] = await (path === '/' ? run() : withoutBooking(run));
   const { connect } = await send('ensemble.read', {});

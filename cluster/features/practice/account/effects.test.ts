@@ -19,8 +19,8 @@ const writesUpTo = (count: number) =>
 
 describe('the account of the clients', () => {
   it.each([
-    [100, 2],
-    [900, 1],
+    [800, 2],
+    [2_500, 1],
   ])('counts a connection that is lost %d ms after a late return as %d reconnections', async (ms, count) => {
     const scene = new Scene().client(1, 1).killLeader();
     await restartLeader(scene);

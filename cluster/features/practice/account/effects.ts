@@ -31,8 +31,6 @@ import { closeStoppedApplications } from './stopped-applications.ts';
 const earlyDisconnectMs = 1_500;
 /** A client with a new session needs some time to create its znodes again. */
 const setUpMs = 2_000;
-/** A connection that is lost sooner than this has not ended its client's interruption. */
-const returnMs = 500;
 const unassignedMax = 10_000;
 
 interface FailureList {
@@ -288,8 +286,8 @@ export class Effects {
   #failureOfReturn({ session, fromMs, move }: Interruption): Failure | null {
     const latest = this.#failures.all().at(-1);
     const { openedAtMs } = session.connection;
-    if (latest === undefined || move === null || fromMs - openedAtMs > returnMs) return null;
-    return openedAtMs > latest.atMs && openedAtMs < (latest.endedAtMs ?? 0) + returnMs ? latest : null;
+    if (latest === undefined || move === null || fromMs - openedAtMs > setUpMs) return null;
+    return openedAtMs > latest.atMs && openedAtMs < (latest.endedAtMs ?? 0) + setUpMs ? latest : null;
   }
 
   #addExpiries(sessions: readonly ObservedSession[]): void {
