@@ -155,6 +155,8 @@ class MemberProgram {
       member: self,
       nowMs: Date.now,
       monotonicMs: machineMonotonicMs,
+      // The sockets are written at the end of this turn or of the next.
+      afterReplies: (task) => void setImmediate(() => setImmediate(task)),
       send: (report) => void this.#parent.send({ kind: 'traffic', report }),
     });
     this.#traffic = traffic;

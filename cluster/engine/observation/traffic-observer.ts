@@ -23,6 +23,8 @@ interface TrafficOptions {
   /** The clock that all processes of the machine share. */
   monotonicMs(): number;
   send(report: TrafficReport): void;
+  /** Calls back once the present replies have left the process. A process that outlives its server omits this. */
+  afterReplies?(task: () => void): void;
 }
 
 export class TrafficObserver implements ObserverHost {
@@ -160,7 +162,16 @@ export class TrafficObserver implements ObserverHost {
     const count = report.connections.length + report.logChanges.length + report.writes.length;
     if (count === 0 && record === undefined && report.isBatching === this.#wasBatching) return;
     this.#wasBatching = report.isBatching;
-    this.#options.send(report);
+    const { send, afterReplies } = this.#options;
+    if (afterReplies === undefined || report.writes.length === 0) {
+      send(report);
+      return;
+    }
+    send({ ...report, replies: 'unsent' });
+    const nothing = { member: report.member, connections: [], writes: new Uint8Array(), logChanges: [] };
+    afterReplies(() =>
+      send({ ...nothing, atMs: this.nowMs(), isBatching: this.#wasBatching, replies: 'sent' }),
+    );
   }
 
   #report(record: TrafficReport['record']): TrafficReport {

@@ -86,6 +86,8 @@ export interface TrafficReport {
   /** The acknowledged writes, in the format of `write-records.ts`. */
   readonly writes: Uint8Array;
   readonly logChanges: readonly LogChange[];
+  /** The replies to the `writes` may be `unsent`. A later report then says that those of the oldest such report are `sent`. */
+  readonly replies?: 'unsent' | 'sent';
   /** Only a periodic report has this. It is complete up to the time of the report. */
   readonly record?: {
     readonly requests: readonly RequestReport[];

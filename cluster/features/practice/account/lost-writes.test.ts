@@ -46,6 +46,18 @@ describe('the list before a decision', () => {
   });
 
   it.each([
+    [1, 'at least /4'],
+    [2, '/4,/5'],
+  ])('has only the writes whose replies were sent, with %d of 2 confirmed', (confirmed, expected) => {
+    const scene = outage((it) => {
+      for (const counter of [4, 5])
+        it.write([{ session: 7, counter, path: `/${counter}` }], { replies: 'unsent' });
+      for (let count = 0; count < confirmed; count += 1) it.traffic({ replies: 'sent' });
+    });
+    expect(preview(scene, { zxid: zxidOf(3) })).toBe(expected);
+  });
+
+  it.each([
     [[1, 1, 1], ''],
     [[1, 2, 1], ''],
     [[2, 2, 2], 'at least '],

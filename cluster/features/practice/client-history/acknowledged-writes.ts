@@ -43,19 +43,33 @@ export class AcknowledgedWrites {
   /** The ephemeral znodes that were deleted with their sessions. */
   readonly #ends: Change[] = [];
   #endsIncompleteUpTo = 0;
+  /** The latest batches of each member, until it confirms that it has sent their replies. */
+  readonly #unsent = new Map<number, Batch[]>();
   #bytes = 0;
   /** Writes up to this zxid may be missing from the record. */
   #incompleteUpTo = 0;
 
-  add({ member, atMs, writes }: Batch): void {
+  add({ member, atMs, writes, replies }: Batch & Pick<TrafficReport, 'replies'>): void {
+    if (replies === 'sent') this.#unsent.get(member)?.shift();
     if (writes.length === 0) return;
     // The received array is a view of a larger buffer.
-    this.#batches.push({ member, atMs, writes: new Uint8Array(writes) });
+    const batch = { member, atMs, writes: new Uint8Array(writes) };
+    this.#batches.push(batch);
+    if (replies === 'unsent') this.#unsent.set(member, [...(this.#unsent.get(member) ?? []), batch]);
     this.#bytes += writes.length + batchOverheadBytes;
     if (this.#bytes <= keptBytesMax) return;
     const dropped = this.#batches.splice(0, Math.ceil(this.#batches.length / 4));
     for (const batch of dropped) this.#bytes -= batch.writes.length + batchOverheadBytes;
     this.markIncomplete(highestZxid(dropped));
+  }
+
+  /** Nobody knows whether the replies that it has not confirmed have reached their clients. */
+  memberExited(member: number): void {
+    const unsent = this.#unsent.get(member) ?? [];
+    this.#unsent.delete(member);
+    if (unsent.length === 0) return;
+    this.#batches = this.#batches.filter((batch) => !unsent.includes(batch));
+    this.markIncomplete(highestZxid(unsent));
   }
 
   /** A session without a `zxid` has ended with a replacement of the data, or without a reply. */

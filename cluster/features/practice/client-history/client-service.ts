@@ -124,6 +124,7 @@ export class ClientService {
       (it) => it.member === member && it.connection.closedAtMs === null,
     );
     this.requests.memberExited(member, { atMs, connected });
+    this.writes.memberExited(member);
     this.sessions.memberExited(member, atMs);
   }
 

@@ -225,7 +225,7 @@ export class Scene {
   /** Acknowledges writes. */
   write(
     writes: readonly { session: number; counter: number; path: string; kind?: keyof typeof writeKinds }[],
-    { term = 2, member = 1 } = {},
+    { term = 2, member = 1, ...report }: { readonly term?: number } & Partial<TrafficReport> = {},
   ): this {
     const recorder = new WriteRecorder();
     for (const { session, counter, path, kind = 'create' } of writes) {
@@ -242,7 +242,7 @@ export class Scene {
         path: { bytes, at: 20 },
       });
     }
-    return this.traffic({ member, writes: recorder.take() });
+    return this.traffic({ member, writes: recorder.take(), ...report });
   }
 
   expire(sessions: readonly number[]): Promise<void> {
