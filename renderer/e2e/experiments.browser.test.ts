@@ -58,7 +58,7 @@ describe.skipIf(!hasChromium)('the experiments', () => {
     await lane(/^Member \d: .*Was leader.*Down$/).waitFor();
     await page.getByRole('link', { name: /Member \d ?The log ends at .* behind/ }).waitFor();
     await page
-      .getByRole('button', { name: /^Workload client .* on member/ })
+      .getByRole('link', { name: /^Workload client .* on member/ })
       .first()
       .waitFor();
     await outcome().getByRole('region', { name: 'Next step' }).waitFor();
@@ -99,7 +99,8 @@ describe.skipIf(!hasChromium)('the experiments', () => {
       await client.create({ path: '/worker', mode: 'ephemeral' });
     };
     await register();
-    await page.getByRole('button', { name: /^\/worker, on member/ }).click();
+    await page.getByRole('link', { name: /^\/worker, on member/ }).click();
+    await press('Test or inject a fault…');
     await page.getByLabel(/Expire its session/).check();
     expect(await accessibilityViolations(page)).toEqual([]);
     await press(/^Inject/);

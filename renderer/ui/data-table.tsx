@@ -18,6 +18,7 @@ import {
 import { classNames } from './class-names.ts';
 import { useRowCursor } from './use-row-cursor.ts';
 import { useRowHeight } from './use-row-height.ts';
+import { useSize } from './use-size.ts';
 
 export interface Column<Row> {
   readonly key: string;
@@ -26,6 +27,8 @@ export interface Column<Row> {
   readonly track: string;
   /** For numbers, which are first sorted in descending order. */
   readonly align?: 'end';
+  /** A narrower table omits the column. */
+  readonly tableWidthMinRem?: number | undefined;
   readonly cell: (row: Row) => ReactNode;
   /** Sort key. Omit to make the column unsortable. */
   readonly order?: (row: Row) => string | number;
@@ -69,7 +72,8 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   );
   const { offset = 0, total = rows.length, onVisible } = props.part ?? {};
   const virtual = useVisibleRows(total, { scroller, rowHeight, onVisible });
-  const tracks = { gridTemplateColumns: props.columns.map(({ track }) => track).join(' ') };
+  const columns = useFittingColumns(props.columns, scroller);
+  const tracks = { gridTemplateColumns: columns.map(({ track }) => track).join(' ') };
 
   const cursor = useRowCursor(total, virtual);
   const { active } = cursor;
@@ -87,13 +91,13 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
       role="grid"
       aria-label={props.label}
       aria-rowcount={total + 1}
-      aria-colcount={props.columns.length}
+      aria-colcount={columns.length}
       {...(active - offset in rows ? { 'aria-activedescendant': `${id}-${active}` } : {})}
       tabIndex={0}
       onKeyDown={handleKeyDown}
       className="group min-h-0 grow overflow-auto -outline-offset-2"
     >
-      <Headings columns={props.columns} tracks={tracks} sorting={sorting} onSort={setSorting} />
+      <Headings columns={columns} tracks={tracks} sorting={sorting} onSort={setSorting} />
       {total === 0 && props.empty}
       <div className="relative min-w-fit" style={{ height: virtual.getTotalSize() }}>
         {virtual.getVirtualItems().map(({ index, start }) => {
@@ -105,7 +109,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
               key={key}
               id={`${id}-${index}`}
               row={row}
-              columns={props.columns}
+              columns={columns}
               note={props.noteOf?.(row) ?? null}
               number={index + 2}
               selected={key === props.selected}
@@ -124,6 +128,11 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
       </div>
     </div>
   );
+}
+
+function useFittingColumns<Row>(columns: readonly Column<Row>[], table: RefObject<HTMLElement | null>) {
+  const widthRem = useSize(table).width / useRowHeight(1);
+  return columns.filter(({ tableWidthMinRem = 0 }) => tableWidthMinRem <= widthRem);
 }
 
 function useVisibleRows(

@@ -100,7 +100,7 @@ it('lists sessions with their expiry and filters by identity', async () => {
   const grid = within(screen.getByRole('grid', { name: 'Sessions' }));
   grid.getByRole('row', { name: /0x100000001.*expires in 7 s/ });
   grid.getByRole('row', { name: /0x200000001.*console.*connected.*127\.0\.0\.1:4242/ });
-  fireEvent.change(screen.getByRole('searchbox', { name: 'Search by name, ID, address or identity' }), {
+  fireEvent.change(screen.getByRole('searchbox', { name: 'Search by name, ID or address' }), {
     target: { value: 'digest:ann' },
   });
   expect(grid.getAllByRole('row')).toHaveLength(2);
@@ -227,8 +227,20 @@ describe('on the Znodes screen', () => {
   it('shows the holder of a lock, its queue and its watchers', async () => {
     screen.getByRole('row', { name: /^Holder.*host-0.*console/ });
     screen.getByRole('row', { name: /^No\. 1 · read.*host-1/ });
+    const watchers = [waiting, connected].map(({ id }) => ({
+      session: id,
+      member: 1,
+      kinds: ['child', 'create'],
+    }));
+    scripted.server.responses.set('watch.list', {
+      ...watches,
+      paths: [{ path: '/workers', total: 2, watchers }],
+    });
     await chooseTab('Watchers');
-    screen.getByRole('row', { name: /console.*children, exists.*set/ });
+    await scripted.advance(0);
+    expect(screen.getByRole('row', { name: /children, exists/ }).textContent).toBe(
+      '0x100000001children, exists set',
+    );
   });
 
   it("shows the watches that have fired, but not the console's", async () => {

@@ -55,7 +55,10 @@ export function WatchersPanel(props: { readonly path: string }) {
     (fired ? fired.total - fired.watches.length : 0);
   const { sessions, failure: namesFailure } = useSessionsById(set.map(({ session }) => session));
   const failure = query.kind === 'failed' ? query.failure : namesFailure;
-  const rows = withFirings(set, fired?.watches ?? []);
+  const rows = withFirings(
+    set.filter(({ session }) => !isOfConsole(sessions.get(session))),
+    fired?.watches ?? [],
+  );
   const columns = useColumns(text, sessions);
   return (
     <>
@@ -87,6 +90,9 @@ export function WatchersPanel(props: { readonly path: string }) {
     </>
   );
 }
+
+const isOfConsole = (session: SessionView | undefined) =>
+  session?.isOwn || session?.owner?.role === 'console';
 
 /** The watches that were not set again come first. One that was set again is shown with its last firing. */
 function withFirings(set: readonly Watcher[], firings: readonly FiredWatchView[]): readonly Watcher[] {

@@ -18,11 +18,11 @@ import { type ClientRow, type Figures, isPresent } from './client-rows.ts';
 
 /** `tone` marks a figure above 0 while its client is present. */
 const figureColumns: readonly { key: keyof Figures; label: LabelKey; track: string; tone?: string }[] = [
-  { key: 'perSecond', label: 'sessions.rate', track: '5.75rem' },
+  { key: 'perSecond', label: 'sessions.rate', track: '5.5rem' },
   { key: 'requests', label: 'requests.title', track: '5.25rem' },
   { key: 'failures', label: 'clients.errors', track: '4.25rem', tone: 'font-medium text-bad' },
-  { key: 'watches', label: 'sessions.watches', track: '4.75rem' },
-  { key: 'missed', label: 'clients.missed', track: '7.25rem', tone: 'font-medium text-warn' },
+  { key: 'watches', label: 'clients.watches', track: '4.75rem' },
+  { key: 'missed', label: 'clients.missed', track: '4.25rem', tone: 'font-medium text-warn' },
   { key: 'ephemerals', label: 'sessions.ephemerals', track: '5.75rem' },
 ];
 
@@ -42,12 +42,16 @@ export function ClientTable(props: {
       label: t(label),
       track,
       align: 'end',
+      tableWidthMinRem: key === 'requests' ? 64 : undefined,
       order: ({ sortedBy }) => sortedBy[key] ?? -1,
       cell(row) {
         const value = row.figures[key];
         const isCalm = !value || row.kind === 'process' || (row.kind === 'client' && !isPresent(row.client));
         return (
-          <span className={isCalm ? 'text-ink-3' : tone}>
+          <span
+            title={key === 'missed' ? t('clients.missedHelp') : undefined}
+            className={isCalm ? 'text-ink-3' : tone}
+          >
             {value === null ? t('common.unknown') : (key === 'perSecond' ? rate : count)(value)}
           </span>
         );
@@ -55,18 +59,18 @@ export function ClientTable(props: {
     }),
   );
   const columns: readonly Column<ClientRow>[] = [
-    { key: 'name', label: t('sessions.name'), track: 'minmax(11rem,3fr)', cell: (row) => <Name row={row} /> },
+    { key: 'name', label: t('sessions.name'), track: 'minmax(13rem,4fr)', cell: (row) => <Name row={row} /> },
     {
       key: 'state',
       label: t('sessions.title'),
-      track: 'minmax(16rem,3fr)',
+      track: 'minmax(14rem,4fr)',
       cell: (row) => <Sessions row={row} atMs={atMs} />,
     },
     ...figures,
     {
       key: 'locks',
       label: t('clients.locks'),
-      track: 'minmax(5rem,2fr)',
+      track: 'minmax(5rem,3fr)',
       cell: (row) => row.kind === 'client' && <Locks locks={row.client.locks} />,
     },
   ];

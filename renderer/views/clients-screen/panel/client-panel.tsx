@@ -115,8 +115,14 @@ function ClientFacts({ client }: { readonly client: ClientView }) {
       }),
     },
     { name: t('clients.errors'), value: count(client.failures) },
-    { name: t('clients.notifications'), value: count(client.notifications) },
-    { name: t('clients.pings'), value: count(client.pings) },
+    {
+      name: t('clients.others'),
+      value: t('clients.othersBoth', {
+        notifications: count(client.notifications),
+        pings: count(client.pings),
+      }),
+    },
+    sessions.length > 0 && { name: t('clients.watches'), value: count(client.watches) },
     ended !== null && {
       name: t('sessions.title'),
       value: t('clients.endedSessions', { count: ended.count, lifetime: duration(ended.lifetimeMs) }),

@@ -9,7 +9,7 @@ import { useLastKnown } from '../../shared/commands/use-last-known.ts';
 import { usePolledQuery } from '../../shared/commands/use-polled-query.ts';
 import { Section } from './section.tsx';
 
-const shownMax = { first: 3, all: 200 };
+const shownMax = { first: 2, all: 200 };
 
 export function FiredWatches({ client }: { readonly client: string }) {
   const t = useTranslate();

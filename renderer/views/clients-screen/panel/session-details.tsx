@@ -158,10 +158,12 @@ function Ephemerals({ detail, total }: { readonly detail: SessionDetail; readonl
 function Watches({ detail: { watches, session, watchError } }: { readonly detail: SessionDetail }) {
   const t = useTranslate();
   const limits = useUnavailableReason('watchDetails');
+  const onMissing = watches.filter(({ kinds }) => kinds.includes('create')).length;
   const total = session?.client.kind === 'connected' ? session.client.watches : watches.length;
   return (
     <Section title={total === null ? t('sessions.watches') : t('sessions.watchesOf', { count: total })}>
       {limits !== null && <p className="text-xs text-ink-3">{limits}</p>}
+      {onMissing > 0 && <p className="text-xs">{t('clients.onMissing', { count: onMissing })}</p>}
       <WatchErrors errors={watchError && [watchError]} />
       <ul>
         {watches.map(({ path, kinds }) => (

@@ -94,7 +94,7 @@ function useFieldColumns(by: readonly GroupField[]): readonly Column<RequestGrou
   const columns: readonly (Omit<Column<RequestGroup>, 'label'> & { readonly key: GroupField })[] = [
     {
       key: 'client',
-      track: 'minmax(7rem,2fr)',
+      track: 'minmax(9rem,2fr)',
       order: ({ client }) => localize(client?.name ?? ''),
       cell: ({ client }) =>
         client && (
@@ -117,7 +117,7 @@ function useFieldColumns(by: readonly GroupField[]): readonly Column<RequestGrou
     },
     {
       key: 'result',
-      track: 'minmax(5.5rem,2fr)',
+      track: 'minmax(8.75rem,1fr)',
       order: ({ result }) => result ?? '',
       cell: ({ result }) => <ResultText result={result} />,
     },
@@ -132,13 +132,14 @@ function useFigureColumns(by: readonly GroupField[]): readonly Column<RequestGro
   const { count, rate, duration, bytes } = useFormats();
   const figure = (
     key: string,
-    [label, track]: readonly [LabelKey, string],
+    [label, track, tableWidthMinRem]: readonly [LabelKey, string, number?],
     [value, format]: readonly [(group: RequestGroup) => number | null, (value: number) => string],
   ): Column<RequestGroup> => ({
     key,
     label: t(label),
     track,
     align: 'end',
+    tableWidthMinRem,
     order: (group) => value(group) ?? -1,
     cell(group) {
       const known = value(group);
@@ -146,13 +147,13 @@ function useFigureColumns(by: readonly GroupField[]): readonly Column<RequestGro
     },
   });
   return [
-    figure('count', ['requests.count', '5rem'], [(it) => it.count, count]),
+    figure('count', ['requests.count', '4.75rem'], [(it) => it.count, count]),
     ...(by.includes('result')
       ? []
       : [figure('failures', ['clients.errors', '4.5rem'], [(it) => it.failures, count])]),
-    figure('rate', ['requests.rate', '4rem'], [(it) => it.perSecond, rate]),
+    figure('rate', ['requests.rate', '3.75rem'], [(it) => it.perSecond, rate]),
     figure('mean', ['requests.mean', '4.5rem'], [(it) => it.durationMs || null, duration]),
-    figure('longest', ['requests.longest', '4.5rem'], [(it) => it.durationMaxMs || null, duration]),
-    figure('bytes', ['requests.bytes', '3.75rem'], [(it) => it.requestBytes + it.replyBytes, bytes]),
+    figure('longest', ['requests.longest', '4.5rem', 56], [(it) => it.durationMaxMs || null, duration]),
+    figure('bytes', ['requests.bytes', '4.5rem', 48], [(it) => it.requestBytes + it.replyBytes, bytes]),
   ];
 }

@@ -47,7 +47,7 @@ export function RequestFilters({ route }: { readonly route: RequestsRoute }) {
       <FilterInput
         label={t('requests.subtree')}
         text={route.path ?? ''}
-        className="w-32 grow"
+        className="w-16 grow"
         onText={(path) => change({ path: path || null })}
       />
       <Select
@@ -128,7 +128,7 @@ function ClientChoice(props: {
     <Select
       aria-label={t('requests.client')}
       value={selected ?? ''}
-      className="w-44"
+      className="w-40 min-[80rem]:w-52"
       onFocus={offered.refetch}
       onChange={({ target }) => props.onChoose(target.value || null)}
     >

@@ -110,13 +110,13 @@ function useColumns(): readonly Column<RequestLine>[] {
     {
       key: 'time',
       label: t('requests.time'),
-      track: '6.5rem',
+      track: '6.25rem',
       cell: ({ atMs }) => <span className="font-mono text-xs text-ink-3">{clock(atMs)}</span>,
     },
     {
       key: 'client',
       label: t('requests.client'),
-      track: 'minmax(7rem,2fr)',
+      track: 'minmax(9.5rem,2fr)',
       cell: ({ client }) => (
         <span className="text-xs">
           <ClientLink client={client} />
@@ -127,6 +127,7 @@ function useColumns(): readonly Column<RequestLine>[] {
       key: 'member',
       label: t('sessions.member'),
       track: '4rem',
+      tableWidthMinRem: 46,
       align: 'end',
       cell: ({ member }) => figure(String(member ?? '')),
     },
@@ -140,7 +141,7 @@ function useColumns(): readonly Column<RequestLine>[] {
     {
       key: 'result',
       label: t('requests.result'),
-      track: 'minmax(5.5rem,2fr)',
+      track: 'minmax(7.75rem,1.75fr)',
       cell: (row) => <ResultText result={row.result} />,
     },
     {
@@ -153,8 +154,9 @@ function useColumns(): readonly Column<RequestLine>[] {
     {
       key: 'sizes',
       label: t('requests.sizes'),
-      track: '6.5rem',
+      track: '6rem',
       align: 'end',
+      tableWidthMinRem: 50,
       cell: ({ requestBytes, replyBytes }) => figure(`${bytes(requestBytes)} / ${bytes(replyBytes)}`),
     },
   ];

@@ -34,7 +34,7 @@ export function RequestPanel({ open, onClose }: { readonly open: Opened; readonl
       aria-label={title}
       className={classNames(
         'flex shrink-0 flex-col border-t border-line-strong',
-        trace === undefined ? 'max-h-1/2' : 'h-3/5 max-h-96',
+        trace === undefined ? 'max-h-1/2' : 'h-[55%] max-h-88',
       )}
     >
       <header className="flex min-h-9 shrink-0 items-center gap-x-3 px-3">

@@ -46,12 +46,12 @@ export function TraceChart({ trace }: { readonly trace: WriteTrace }) {
       <table className="w-full table-fixed [&_td]:text-right [&_td]:whitespace-nowrap">
         <thead className="text-ink-3 [&_th]:font-medium">
           <tr>
-            <th className="w-36 text-left">{t('trace.received')}</th>
+            <th className="w-36 text-left min-[80rem]:w-44">{t('trace.received')}</th>
             <th aria-label={t('trace.axis')} className="px-3">
               <Ticks axis={axis} />
             </th>
             {(['trace.appended', 'trace.stored', 'trace.committed'] as const).map((label) => (
-              <th key={label} className="w-17 text-right">
+              <th key={label} className="w-18 text-right">
                 {members.length > 0 ? t(label) : <span className="sr-only">{t(label)}</span>}
               </th>
             ))}

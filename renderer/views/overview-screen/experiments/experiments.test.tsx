@@ -428,10 +428,10 @@ it("moves the focus among the ring's clients with the arrow keys", async () => {
   }));
   scripted.server.responses.set('session.byMember', [{ member: 1, total: 2, unserved: 0, clients }]);
   await open();
-  const first = await screen.findByRole('button', { name: 'a, on member 1' });
+  const first = await screen.findByRole('link', { name: 'a, on member 1' });
   expect(first.tabIndex).toBe(0);
   fireEvent.keyDown(first, { key: 'ArrowRight' });
-  expect(document.activeElement).toBe(screen.getByRole('button', { name: 'b, on member 1' }));
+  expect(document.activeElement).toBe(screen.getByRole('link', { name: 'b, on member 1' }));
 });
 
 it('moves the element of a client to its new member, and groups many clients', async () => {
