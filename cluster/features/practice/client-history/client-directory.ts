@@ -16,6 +16,8 @@ import type { ObservedSession } from './session-history.ts';
 type Role = ObservedSession['role'];
 
 const endedClientsMax = 1_000;
+/** A new session is compared with this many of the latest clients of its process. */
+const siblingsMax = 200;
 /** A session that its client closes within this time is short. */
 const shortSessionMs = 2_000;
 /** For this long, the identifier in a lock replaces a name that comes from a registration. */
@@ -174,6 +176,8 @@ export class ClientDirectory {
   #register(client: Client): void {
     const { siblings } = this.#siblingsOf(client);
     siblings.clients.add(client);
+    if (siblings.clients.size > siblingsMax)
+      for (const oldest of take(siblings.clients, 1)) siblings.clients.delete(oldest);
     siblings.count += 1;
     const facts = { program: client.process?.program ?? '', pid: String(client.process?.pid) };
     client.givenName =
