@@ -87,7 +87,7 @@ describe.skipIf(!java.ok)(`responses match ZooKeeper${skipSuffix(java)}`, () => 
   });
 
   it.skipIf(!cClient.ok)(`for the Apache C client${skipSuffix(cClient)}`, async () => {
-    await expectSame(programCollector(await compileCClient(folder)), {
+    await expectSame(programCollector(await compileCClient('c_client', folder)), {
       known: cDifferences,
       requestsMin: 75,
     });

@@ -1,4 +1,4 @@
-/** Compiles `interop/c_client.c` against Debian's build of the Apache C client. */
+/** Compiles the C programs in `interop/` against Debian's build of the Apache C client. */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,15 +15,16 @@ export function findCClient(): Result<null, string> {
   return existsSync(header) ? ok(null) : fail(`Debian's libzookeeper-mt-dev is not installed (${header})`);
 }
 
-/** Compiles into `folder` and returns the command to run. */
+/** Compiles `interop/NAME.c` into `folder` and returns the command to run. */
 export async function compileCClient(
+  name: string,
   folder: string,
 ): Promise<{ readonly command: string; readonly args: readonly string[] }> {
-  const source = join(repositoryRoot, 'verify/e2e/interop/c_client.c');
-  const command = join(folder, 'c_client');
+  const source = join(repositoryRoot, 'verify/e2e/interop', `${name}.c`);
+  const command = join(folder, name);
   const strict = ['-std=gnu11', '-Wall', '-Wextra', '-Werror'];
   const args = [...strict, '-DTHREADED', '-o', command, source, '-lzookeeper_mt', '-lpthread'];
   const compiled = await runExternal({ command: compiler, args });
-  if (compiled.code !== 0) throw new Error(`c_client.c: ${compiled.errors}`);
+  if (compiled.code !== 0) throw new Error(`${name}.c: ${compiled.errors}`);
   return { command, args: [] };
 }
