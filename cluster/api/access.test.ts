@@ -24,11 +24,11 @@ it('allows a read-only client only these commands', () => {
     incident.measure incident.pause incident.read incident.readRestart incident.rehearse incident.restart
     incident.sample incident.tick
     client.list request.groups request.list request.trace watch.fired
-    instance.list jars.read lanes.read log.acknowledgement log.find log.read log.search
+    instance.list jars.read lanes.read log.find log.read log.search
     moment.get moment.list processLog.read recording.read recording.show recovery.choices recovery.compare recovery.next recovery.plan
     recovery.planRebuild recovery.planServers recovery.read recovery.inspect rehearsal.check rehearsal.login
     rehearsal.read remote.dismissLoss remote.read remoteBackup.cancel remoteBackup.list remoteBackup.take
-    serverFile.list serverFile.read serverFile.shell session.byMember session.ended session.list session.show
+    serverFile.list serverFile.read serverFile.shell session.byMember session.list session.show
     timeline.read tree.applications tree.children tree.fileValue tree.giveUp tree.limitRate tree.natures
     tree.openFile tree.pack tree.plan tree.planCopy tree.progress tree.read tree.readFile tree.search
     tree.scan tree.table tree.writeFile undo.forget undo.list undo.plan undo.value

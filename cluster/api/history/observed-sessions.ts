@@ -32,9 +32,6 @@ export const sessionEnd = z.object({
 });
 export type SessionEnd = z.infer<typeof sessionEnd>;
 
-const endedSession = observedClient.extend({ member: z.number(), end: sessionEnd, text: displayText });
-export type EndedSession = z.infer<typeof endedSession>;
-
 /** Something that an application had before a failure and has not regained, or a queue in which it waits for itself. */
 export const outstandingItem = z.object({
   kind: z.enum(['ephemeral', 'watch', 'ownLock']),
@@ -68,18 +65,5 @@ export const observedSessionCommands = {
     access: 'read',
     input: z.object({}),
     output: z.array(memberClients).readonly(),
-  },
-  'log.acknowledgement': {
-    description:
-      'Returns when a member reported that it had acknowledged a write, if that is still recorded.',
-    access: 'read',
-    input: z.object({ zxid: z.string() }),
-    output: z.object({ member: z.number(), atMs: z.number() }).nullable(),
-  },
-  'session.ended': {
-    description: 'Lists the sessions that have recently expired or were closed.',
-    access: 'read',
-    input: z.object({ count: z.number().int().positive() }),
-    output: z.object({ total: z.number(), sessions: z.array(endedSession).readonly() }),
   },
 } as const;

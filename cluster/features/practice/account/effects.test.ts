@@ -7,6 +7,9 @@ import { inChinese } from '#i18n/chinese.ts';
 import { endedSessionsMax } from '../client-history/session-history.ts';
 import { ledIn, Scene } from './testing/scene.ts';
 
+const keptSessions = ({ service }: Scene, ids: readonly number[]) =>
+  ids.flatMap((id) => service.clients.sessions.get(String(id)) ?? []);
+
 const restartLeader = (scene: Scene) =>
   scene
     .set([follows, ledIn(3), follows], 'healthy')
@@ -70,7 +73,7 @@ describe('the account of the clients', () => {
     const scene = new Scene().client(1, 1, { isClosing: true, closedAtMs: 100_000 });
     await scene.expire([1]);
     expect([scene.service.list(), scene.emitted]).toEqual([[], []]);
-    expect(scene.service.clients.ended(10).sessions).toMatchObject([{ end: { kind: 'closed' } }]);
+    expect(keptSessions(scene, [1])).toMatchObject([{ end: { kind: 'closed' } }]);
   });
 
   it('adds an expiry after the repair to the failure that has disconnected the client', async () => {
@@ -87,11 +90,10 @@ describe('the account of the clients', () => {
     const ids = Array.from({ length: endedSessionsMax + 200 }, (_, i) => i + 1);
     for (const id of ids) scene.client(id, 1, { closedAtMs: scene.nowMs });
     await scene.expire(ids);
-    expect([scene.account?.clientCount, scene.service.clients.ended(1).total]).toEqual([
+    expect([scene.account?.clientCount, keptSessions(scene, ids).length]).toEqual([
       ids.length,
       endedSessionsMax,
     ]);
-    expect(scene.wait(3_600_000).service.clients.ended(1).total).toBe(0);
   });
 });
 

@@ -25,9 +25,7 @@ export function accountHandlers(
     'account.dismiss': async ({ id }) => live?.dismiss(id) ?? fail(accountErrors.withheld()),
     'account.lostWrites': async ({ id }) => live?.lostWrites(id) ?? fail(accountErrors.withheld()),
     'lanes.read': async (input) => accounts.lanes.read(input),
-    'log.acknowledgement': async ({ zxid }) => ok(live?.clients.writes.find(Number(zxid)) ?? null),
     'session.byMember': async () => ok(live?.clients.byMember() ?? []),
-    'session.ended': async ({ count }) => ok(live?.clients.ended(count) ?? { total: 0, sessions: [] }),
     'account.show': async ({ run, id }) =>
       run === null
         ? (live?.show(id) ?? ok(null))

@@ -142,7 +142,7 @@ describe('a lost ephemeral znode', () => {
   it('is not listed for the closed session of a stopped application', () => {
     const scene = create(connect(new Scene(), 1), 1, '/muster-kafka/a');
     scene.client(1, 1, { closedAtMs: scene.nowMs }).run(1);
-    expect(scene.service.clients.ended(1).sessions).toMatchObject([{ end: { kind: 'closed', loss: null } }]);
+    expect(scene.service.clients.sessions.get('1')).toMatchObject({ end: { kind: 'closed', loss: null } });
   });
 
   it('keeps the session of a connected client that watches only a stopped application', () => {

@@ -114,12 +114,6 @@ export class AcknowledgedWrites {
     for (const batch of gaps.length === 0 ? [] : this.#batches) yield* operationsWithin(batch, gaps, earlier);
   }
 
-  find(zxid: number): Omit<Batch, 'writes'> | null {
-    for (const { writes, ...report } of this.#batches.toReversed())
-      for (const write = new WriteCursor(writes); write.next(); ) if (write.zxid === zxid) return report;
-    return null;
-  }
-
   /** Whether the record has a write of a matching session in the subtree. */
   has(root: string, matches: (session: string) => boolean): boolean {
     for (const { writes } of this.#batches)

@@ -4,7 +4,7 @@ import type { CommandOutput } from '#api/commands.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { isEnsembleServing } from '#api/findings/findings.ts';
 import type { LogEntryView } from '#api/history/log.ts';
-import type { EndedSession, MemberClients } from '#api/history/observed-sessions.ts';
+import type { MemberClients } from '#api/history/observed-sessions.ts';
 import type { SessionView } from '#api/tree/sessions.ts';
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';
 import { AcknowledgedWrites } from './acknowledged-writes.ts';
@@ -20,7 +20,7 @@ import {
   type ObservedSession,
   SessionHistory,
 } from './session-history.ts';
-import { listByMember, listEnded } from './session-lists.ts';
+import { listByMember } from './session-lists.ts';
 import { UnobservedSessions } from './unobserved-sessions.ts';
 
 /** An idle member reports more often than this. */
@@ -155,11 +155,6 @@ export class ClientService {
       return client === undefined ? entry : { ...entry, client };
     });
     return { ...page, entries };
-  }
-
-  ended(count: number): { readonly total: number; readonly sessions: readonly EndedSession[] } {
-    const all = this.sessions.ended(this.source.nowMs()).filter(isListed);
-    return { total: all.length, sessions: listEnded(all, count) };
   }
 
   /** Call after each change of the ensemble's view. The leader is asked only while a session is without service. */

@@ -14,7 +14,6 @@ import { hasMissedPromotion } from './lock-holders.ts';
 
 /** The limit applies to the expired and to the closed sessions separately, so that neither displaces the other. */
 export const endedSessionsMax = 1_000;
-const endedKeptMs = 30 * 60_000;
 
 export interface ObservedSession {
   readonly id: string;
@@ -100,14 +99,6 @@ export class SessionHistory {
 
   get liveCount(): number {
     return this.#live.size;
-  }
-
-  /** The recently ended sessions, the latest first. */
-  ended(nowMs: number): readonly ObservedSession[] {
-    const endOf = ({ end }: ObservedSession) => end?.atMs ?? 0;
-    return [...this.#expired.values(), ...this.#closed.values()]
-      .filter((session) => nowMs - endOf(session) < endedKeptMs)
-      .sort((a, b) => endOf(b) - endOf(a));
   }
 
   get(id: string): ObservedSession | undefined {

@@ -1,8 +1,7 @@
 /** Orders and formats the observed sessions for the console and the command line. */
 
-import type { EndedSession, MemberClients } from '#api/history/observed-sessions.ts';
+import type { MemberClients } from '#api/history/observed-sessions.ts';
 import { isDisconnected, type ObservedSession } from './session-history.ts';
-import { endText } from './session-text.ts';
 
 const namedPerMemberMax = 8;
 
@@ -28,16 +27,4 @@ export function listByMember(
     const unserved = clients.filter(({ isServed }) => !isServed).length;
     return { member, total: clients.length, unserved, clients: clients.slice(0, namedPerMemberMax) };
   });
-}
-
-/** The expired sessions come before the closed ones, and the applications before Muster's own clients. */
-export function listEnded(sessions: readonly ObservedSession[], count: number): readonly EndedSession[] {
-  const rank = ({ end, role }: ObservedSession) =>
-    2 * Number(end?.kind === 'closed') + Number(role !== 'application');
-  return sessions
-    .toSorted((a, b) => rank(a) - rank(b))
-    .slice(0, count)
-    .flatMap(({ id, name, role, member, end }) =>
-      end === null ? [] : { session: id, name, role, member, end, text: endText(end) },
-    );
 }
