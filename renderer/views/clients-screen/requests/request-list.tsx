@@ -110,13 +110,13 @@ function useColumns(): readonly Column<RequestLine>[] {
     {
       key: 'time',
       label: t('requests.time'),
-      track: '6.25rem',
+      track: '6.5rem',
       cell: ({ atMs }) => <span className="font-mono text-xs text-ink-3">{clock(atMs)}</span>,
     },
     {
       key: 'client',
       label: t('requests.client'),
-      track: 'minmax(9.5rem,2fr)',
+      track: 'minmax(9.5rem,2.75fr)',
       cell: ({ client }) => (
         <span className="text-xs">
           <ClientLink client={client} />

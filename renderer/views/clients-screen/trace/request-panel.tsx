@@ -34,7 +34,7 @@ export function RequestPanel({ open, onClose }: { readonly open: Opened; readonl
       aria-label={title}
       className={classNames(
         'flex shrink-0 flex-col border-t border-line-strong',
-        trace === undefined ? 'max-h-1/2' : 'h-[55%] max-h-88',
+        trace === undefined ? 'max-h-1/2' : 'h-[55%] max-h-76',
       )}
     >
       <header className="flex min-h-9 shrink-0 items-center gap-x-3 px-3">
@@ -139,10 +139,7 @@ function Details(props: {
         )}
       </ScrollRegion>
       {zxid !== undefined && path !== null && (
-        <section
-          aria-label={t('trace.values')}
-          className="flex w-72 shrink-0 flex-col gap-1.5 border-l border-line px-3 pb-3 min-[80rem]:w-80"
-        >
+        <section className="flex w-72 shrink-0 flex-col gap-1.5 border-l border-line px-3 pb-3 min-[80rem]:w-80">
           <h4 className="text-xs font-semibold text-ink-2">{t('trace.values')}</h4>
           <Suspense>
             <WriteValues key={path} path={path} zxid={zxid} />

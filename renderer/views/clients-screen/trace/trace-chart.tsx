@@ -47,7 +47,8 @@ export function TraceChart({ trace }: { readonly trace: WriteTrace }) {
         <thead className="text-ink-3 [&_th]:font-medium">
           <tr>
             <th className="w-36 text-left min-[80rem]:w-44">{t('trace.received')}</th>
-            <th aria-label={t('trace.axis')} className="px-3">
+            <th className="px-3">
+              <span className="sr-only">{t('trace.axis')}</span>
               <Ticks axis={axis} />
             </th>
             {(['trace.appended', 'trace.stored', 'trace.committed'] as const).map((label) => (
