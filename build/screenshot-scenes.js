@@ -113,7 +113,7 @@ export const scenes = {
       await page.waitForTimeout(400);
     },
   },
-  clients: { hash: '#/clients' },
+  'client-list': { hash: '#/clients' },
   client: {
     hash: '#/clients',
     prepare: async (page) => {
@@ -124,11 +124,15 @@ export const scenes = {
       await page.waitForTimeout(1_000);
     },
   },
-  trace: {
+  clients: {
     hash: '#/clients/requests',
-    prepare: async (page) => {
-      await page.getByRole('gridcell', { name: 'setData' }).first().click();
+    prepare: async (page, muster) => {
+      await muster('fault', 'inject', 'slowDisk', 'followers', 'delayMs=20');
       await page.waitForTimeout(3_000);
+      await page.getByRole('button', { name: /Pause|暂停/ }).click();
+      await muster('fault', 'heal');
+      await page.getByRole('gridcell', { name: 'setData' }).first().click();
+      await page.locator('aside .cm-editor').waitFor();
     },
   },
   watches: { hash: '#/clients/watches' },

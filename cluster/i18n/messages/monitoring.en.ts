@@ -113,7 +113,7 @@ export const monitoringMessages = defineMessages('monitoring', {
     "Its data may differ from the leader's, and either may be wrong. Before you clear or restart a server, compare the data of all servers in a diagnosis.",
   overload: 'Member {member} has {outstanding} outstanding requests',
   overloadAdvice:
-    'Find the busiest clients under Sessions or with `cons`, and check the fsync time of the transaction log.',
+    'Find the busiest clients on the Clients screen or with `cons`, and check the fsync time of the transaction log.',
   fileDescriptors: 'Member {member} uses {open} of {max} file descriptors',
   fileDescriptorsAdvice:
     'Look for clients that leak connections, and raise the limit with `ulimit -n` or `LimitNOFILE`.',

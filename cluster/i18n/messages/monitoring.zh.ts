@@ -89,7 +89,7 @@ export const monitoring: Translation<typeof monitoringMessages> = {
   divergedAdvice:
     '它的数据可能与领导者不同，而且出错的可能是任何一方。清除或重启服务器之前，请先通过诊断比较所有服务器的数据。',
   overload: '成员 {member} 有 {outstanding} 个等待中的请求',
-  overloadAdvice: '请在“会话”页面或用 `cons` 找出最繁忙的客户端，并检查事务日志的 fsync 耗时。',
+  overloadAdvice: '请在“客户端”页面或用 `cons` 找出最繁忙的客户端，并检查事务日志的 fsync 耗时。',
   fileDescriptors: '成员 {member} 已使用 {max} 个文件描述符中的 {open} 个',
   fileDescriptorsAdvice: '请排查泄漏连接的客户端，并用 `ulimit -n` 或 `LimitNOFILE` 调高上限。',
   noChroot: 'chroot {chroot} 不存在，使用此连接字符串的客户端找不到任何 Znode',

@@ -16,7 +16,7 @@ export const en = {
   'health.reasons': 'Cluster health',
   'health.clientsFailing': 'Clients failing: {working} of {total} members up',
   'health.clientsFailingDetail':
-    'Requests of the workload are failing or timing out. Check Metrics, Sessions and Process logs.',
+    'Requests of the workload are failing or timing out. Check Metrics, Clients and Process logs.',
   'health.noReasons': 'All members and links are healthy.',
   'health.withheld':
     'An unassisted drill shows no findings. Clients may be affected even while the status is healthy.',

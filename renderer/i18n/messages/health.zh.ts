@@ -18,7 +18,7 @@ export const zh = {
   'health.asOf': '{age}的状态',
   'health.reasons': '集群健康状况',
   'health.clientsFailing': '客户端请求失败：{total} 个成员中 {working} 个正常运行',
-  'health.clientsFailingDetail': '工作负载的请求正在失败或超时。请查看指标、会话和进程日志。',
+  'health.clientsFailingDetail': '工作负载的请求正在失败或超时。请查看指标、客户端和进程日志。',
   'health.noReasons': '所有成员工作正常，所有链路畅通。',
   'health.withheld': '无辅助演练不显示诊断结果。即使状态为健康，客户端也可能受到影响。',
   'health.since': '已持续 {span}',
