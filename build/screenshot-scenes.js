@@ -129,9 +129,12 @@ export const scenes = {
     prepare: async (page, muster) => {
       await muster('fault', 'inject', 'slowDisk', 'followers', 'delayMs=20');
       await page.waitForTimeout(3_000);
-      await page.getByRole('button', { name: /Pause|暂停/ }).click();
+      await page
+        .getByRole('row', { name: /setData.*OK/ })
+        .getByText('setData')
+        .first()
+        .click();
       await muster('fault', 'heal');
-      await page.getByRole('gridcell', { name: 'setData' }).first().click();
       await page.locator('aside .cm-editor').waitFor();
     },
   },

@@ -22,7 +22,7 @@ export const en = {
     'Muster has seen no request of this session. It may use TLS or a server’s own port, or be older than the record.',
   'clients.endedSessions': {
     one: '{count} ended after {lifetime}',
-    other: '{count} ended, mean lifetime {lifetime}',
+    other: '{count} ended, mean {lifetime}',
   },
   'clients.openSessions': 'Open sessions',
   'clients.lastEnd': 'Last session',

@@ -21,8 +21,8 @@ export const zh = {
   'clients.unobservedHelp':
     'Muster 没有看到该会话的请求。它可能使用了 TLS 或服务器自己的端口，或早于记录开始的时间。',
   'clients.endedSessions': {
-    one: '{count} 个已结束，平均持续 {lifetime}',
-    other: '{count} 个已结束，平均持续 {lifetime}',
+    one: '{count} 个已结束，平均 {lifetime}',
+    other: '{count} 个已结束，平均 {lifetime}',
   },
   'clients.openSessions': '当前会话',
   'clients.lastEnd': '上一个会话',

@@ -86,8 +86,8 @@ describe('the list of clients', () => {
       ['orders.py (pid 5293)', '2 clients', '20', '7', '0', '1', '0', ''],
       ['orders-2', 'connected Member 1', '0.3', '0', '0', '1', '0', 'holds /locks/stock'],
       ['orders-3', 'connected Member 1', '20', '7', '0', '0', '0', ''],
-      ['cron', 'no session 44 ended, mean lifetime 12 ms', '6', '0', '0', '0', '0', ''],
-      ['import.py', 'exited 44 ended, mean lifetime 12 ms', '1', '2', '0', '0', '0', ''],
+      ['cron', 'no session 44 ended, mean 12 ms', '6', '0', '0', '0', '0', ''],
+      ['import.py', 'exited 44 ended, mean 12 ms', '1', '2', '0', '0', '0', ''],
     ]);
     expect(screen.getByRole('row', { name: /^import/ }).querySelector('.text-bad')).toBeNull();
     for (let clicks = 0; clicks < 2; clicks += 1) await click('button', 'Requests/s');

@@ -59,11 +59,16 @@ export function ClientTable(props: {
     }),
   );
   const columns: readonly Column<ClientRow>[] = [
-    { key: 'name', label: t('sessions.name'), track: 'minmax(13rem,4fr)', cell: (row) => <Name row={row} /> },
+    {
+      key: 'name',
+      label: t('sessions.name'),
+      track: 'minmax(12.5rem,4fr)',
+      cell: (row) => <Name row={row} />,
+    },
     {
       key: 'state',
       label: t('sessions.title'),
-      track: 'minmax(14rem,4fr)',
+      track: 'minmax(15rem,4fr)',
       cell: (row) => <Sessions row={row} atMs={atMs} />,
     },
     ...figures,
