@@ -354,6 +354,18 @@ export const bugs = [
     tests: ['cluster/features/practice/recovery/recovery-service.test.ts'],
   },
   {
+    name: 'unobserved-sessions-ignored',
+    breaks: 'a list of lost writes is exact only if Muster has seen every session',
+    edits: [
+      {
+        file: 'cluster/features/practice/account/loss-check.ts',
+        original: 'this.#clients.unobserved.untilZxid >',
+        replacement: '0 >',
+      },
+    ],
+    tests: ['cluster/features/practice/account/lost-writes.test.ts'],
+  },
+  {
     name: 'recovery-without-archive',
     breaks: 'a forced recovery archives the directory first',
     edits: [

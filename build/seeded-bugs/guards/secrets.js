@@ -40,4 +40,28 @@ export const bugs = [
     ],
     tests: ['cluster/base/without-secrets.test.ts'],
   },
+  {
+    name: 'login-recorded',
+    breaks: 'the record of requests has no credential',
+    edits: [
+      {
+        file: 'cluster/engine/observation/exchange.ts',
+        original: ' && knownSchemes.includes(request.scheme)',
+        replacement: '',
+      },
+    ],
+    tests: ['cluster/engine/observation/request-recorder.test.ts'],
+  },
+  {
+    name: 'program-arguments-shown',
+    breaks: 'the name of a program has none of its arguments',
+    edits: [
+      {
+        file: 'cluster/features/practice/client-processes/program-name.ts',
+        original: '(index === 0 || script.test(argument))',
+        replacement: 'true',
+      },
+    ],
+    tests: ['cluster/features/practice/client-processes/find-owners.test.ts'],
+  },
 ];
