@@ -109,10 +109,10 @@ for (const engine of engineNames) {
           clearInterval(timer);
           await client.close();
         });
-        for (const source of [[], remote()])
-          expect((await output('session', 'list', '--rates', ...source)).split('\n')[1]).toMatch(
-            /\d\.\d +\/noisy$/,
-          );
+        const busiest = async (...source: readonly string[]) =>
+          (await output('session', 'list', '--rates', ...source)).split('\n')[1];
+        expect(await busiest()).toMatch(new RegExp(`\\d\\.\\d +/noisy \\(.*, pid ${process.pid}\\)$`));
+        expect(await busiest(...remote())).toMatch(/\d\.\d +\/noisy$/);
       });
 
       it.skipIf(!hasMaven)(
