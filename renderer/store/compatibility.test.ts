@@ -33,7 +33,10 @@ describe.each(['5648160c', '1cc8c8a0', '995096af', '55281a1b', '943dcd8e'] as co
       const { drillOpen: _drill, timelineOpen: _timeline, tourSeen: _tour, ...effective } = settings;
       const { 'go.sessions': clientsKeys, ...kept } = effective.shortcuts;
       const shortcuts = { ...kept, 'go.clients': clientsKeys };
-      expect(parsePreferences(withClientsShortcut(settings))).toMatchObject({ ...effective, shortcuts });
+      expect(parsePreferences(Object(withClientsShortcut(settings)))).toMatchObject({
+        ...effective,
+        shortcuts,
+      });
       expect(parsePlaces({ favourites: favourites.drills, recent: recent.drills })).toEqual({
         favourites: [{ path: '/config', name: 'Configuration' }],
         recent: ['/config/locked'],

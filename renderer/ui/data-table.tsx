@@ -50,6 +50,8 @@ export interface DataTableProps<Row> {
     readonly onVisible: (first: number, last: number) => void;
   };
   readonly keyOf: (row: Row) => string;
+  /** Keeps the element of each position, which is cheaper if most rows are new in each update. */
+  readonly reusesElements?: boolean;
   /** A note replaces the cells of its row, and spans all columns. */
   readonly noteOf?: (row: Row) => ReactNode;
   readonly selected?: string | null;
@@ -106,7 +108,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
           const key = props.keyOf(row);
           return (
             <TableRow
-              key={key}
+              key={props.reusesElements ? index : key}
               id={`${id}-${index}`}
               row={row}
               columns={columns}
