@@ -33,7 +33,7 @@ describe.each(['5648160c', '1cc8c8a0', '995096af', '55281a1b', '943dcd8e'] as co
       const { drillOpen: _drill, timelineOpen: _timeline, tourSeen: _tour, ...effective } = settings;
       const { 'go.sessions': clientsKeys, ...kept } = effective.shortcuts;
       const shortcuts = { ...kept, 'go.clients': clientsKeys };
-      expect(parsePreferences(Object(withClientsShortcut(settings)))).toMatchObject({
+      expect(parsePreferences(withClientsShortcut(settings) as typeof settings)).toMatchObject({
         ...effective,
         shortcuts,
       });

@@ -14,7 +14,7 @@ import { routeHash } from '#renderer/store/route.ts';
 import { useBlocked } from '#renderer/ui/blocked.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { DialogBoundary } from '#renderer/ui/dialog.tsx';
-import { OwnerLink } from '../shared/clients/client-link.tsx';
+import { OwnerLink } from '../shared/client-display/client-link.tsx';
 import { useOperations } from '../shared/context/operations-context.tsx';
 import { useShortcut } from '../shared/shortcuts/use-shortcut.ts';
 import { CreateDialog } from './create/create-dialog.tsx';

@@ -4,8 +4,8 @@ import type { ClientView, FiredWatchView } from '#api/clients/clients.ts';
 import type { RatedSession } from '#api/tree/session-rates.ts';
 import { hexId } from '#base/ids.ts';
 import type { DisplayText } from '#i18n/message.ts';
-import { clientKey } from '../../shared/clients/client-link.tsx';
-import { processText } from '../../shared/clients/process-text.ts';
+import { clientKey } from '../../shared/client-display/client-link.tsx';
+import { processText } from '../../shared/client-display/process-text.ts';
 
 /** Null is unknown. */
 export type Figures = Readonly<

@@ -9,10 +9,10 @@ import type { LabelKey } from '#renderer/i18n/translate.ts';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { type Column, DataTable } from '#renderer/ui/data-table.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
-import { ClientState } from '../../shared/clients/client-state.tsx';
-import { locksText } from '../../shared/clients/locks-text.ts';
-import { processText } from '../../shared/clients/process-text.ts';
-import { SessionState } from '../../shared/clients/session-state.tsx';
+import { ClientState } from '../../shared/client-display/client-state.tsx';
+import { locksText } from '../../shared/client-display/locks-text.ts';
+import { processText } from '../../shared/client-display/process-text.ts';
+import { SessionState } from '../../shared/client-display/session-state.tsx';
 import { useFormats } from '../../shared/text/use-formats.ts';
 import { type ClientRow, type Figures, isPresent } from './client-rows.ts';
 

@@ -6,7 +6,7 @@ import { hexId } from '#base/ids.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { type Column, DataTable } from '#renderer/ui/data-table.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
-import { SessionState } from '../../shared/clients/session-state.tsx';
+import { SessionState } from '../../shared/client-display/session-state.tsx';
 import { useFormats } from '../../shared/text/use-formats.ts';
 
 export function SessionTable(props: {

@@ -2,9 +2,9 @@
 import { useState } from 'react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
-import { FiredWatchText } from '../../shared/clients/fired-watch-text.tsx';
-import { watchKindLabels } from '../../shared/clients/watch-kinds.ts';
-import { ZnodeLink } from '../../shared/clients/znode-link.tsx';
+import { FiredWatchText } from '../../shared/client-display/fired-watch-text.tsx';
+import { watchKindLabels } from '../../shared/client-display/watch-kinds.ts';
+import { ZnodeLink } from '../../shared/client-display/znode-link.tsx';
 import { useLastKnown } from '../../shared/commands/use-last-known.ts';
 import { usePolledQuery } from '../../shared/commands/use-polled-query.ts';
 import { Section } from './section.tsx';

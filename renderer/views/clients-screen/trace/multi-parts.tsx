@@ -2,8 +2,8 @@
 import type { RequestRow } from '#api/clients/requests.ts';
 import { isWriteOperation } from '#base/request-kinds.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import { OperationText, ResultText } from '../../shared/clients/request-cells.tsx';
-import { ZnodeLink } from '../../shared/clients/znode-link.tsx';
+import { OperationText, ResultText } from '../../shared/client-display/request-cells.tsx';
+import { ZnodeLink } from '../../shared/client-display/znode-link.tsx';
 
 export function MultiParts(props: {
   readonly row: RequestRow;

@@ -11,9 +11,9 @@ import { allRequests, type RequestsRoute } from '#renderer/store/clients-route.t
 import { IconButton } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
-import { ClientLink } from '../../shared/clients/client-link.tsx';
-import { OperationText, ResultText } from '../../shared/clients/request-cells.tsx';
-import { ZnodeLink } from '../../shared/clients/znode-link.tsx';
+import { ClientLink } from '../../shared/client-display/client-link.tsx';
+import { OperationText, ResultText } from '../../shared/client-display/request-cells.tsx';
+import { ZnodeLink } from '../../shared/client-display/znode-link.tsx';
 import { usePolledQuery } from '../../shared/commands/use-polled-query.ts';
 import { useQuery } from '../../shared/commands/use-query.ts';
 import { FailureText } from '../../shared/text/failure-text.tsx';

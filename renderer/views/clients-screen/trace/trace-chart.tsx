@@ -6,7 +6,7 @@ import { escapeControls } from '#base/command-text.ts';
 import { resultName } from '#base/request-kinds.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
-import { ClientLink } from '../../shared/clients/client-link.tsx';
+import { ClientLink } from '../../shared/client-display/client-link.tsx';
 import { useFormats } from '../../shared/text/use-formats.ts';
 import { type TraceAxis, traceAxis } from './trace-axis.ts';
 

@@ -1,7 +1,7 @@
 /** The client that has sent a log entry. */
 import type { LogEntryView } from '#api/history/log.ts';
 import { hexId } from '#base/ids.ts';
-import { ClientLink } from '../../shared/clients/client-link.tsx';
+import { ClientLink } from '../../shared/client-display/client-link.tsx';
 
 export function EntryClient({ entry: { session, client } }: { readonly entry: LogEntryView }) {
   return (

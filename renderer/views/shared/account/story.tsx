@@ -8,7 +8,7 @@ import { durationText } from '#base/duration-text.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { LaneIcon } from '#renderer/ui/timeline/timeline-chart.tsx';
-import { ClientLink } from '../clients/client-link.tsx';
+import { ClientLink } from '../client-display/client-link.tsx';
 
 const verdictStyles = {
   kept: { icon: CircleCheck, color: 'text-ok' },

@@ -5,7 +5,7 @@ import { escapeControls } from '#base/command-text.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
-import { ClientLink } from '../clients/client-link.tsx';
+import { ClientLink } from '../client-display/client-link.tsx';
 import { ExportButton } from '../text/export-button.tsx';
 
 /** The export has the others. */

@@ -10,7 +10,7 @@ import { IconButton } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { Message } from '#renderer/ui/message.tsx';
 import { type LaneCursor, TimelineChart, zoomFactor } from '#renderer/ui/timeline/timeline-chart.tsx';
-import { useHasClientPages } from '../clients/client-link.tsx';
+import { useHasClientPages } from '../client-display/client-link.tsx';
 import { FailureText } from '../text/failure-text.tsx';
 import { useFormats } from '../text/use-formats.ts';
 import type { TimelineHandle } from './use-zoom.ts';

@@ -10,7 +10,7 @@ import type { DecodedValue } from '#renderer/store/decoded-value.ts';
 import { Button } from '#renderer/ui/button.tsx';
 import { type Column, DataTable } from '#renderer/ui/data-table.tsx';
 import { Message } from '#renderer/ui/message.tsx';
-import { SessionClientLink } from '../../shared/clients/client-link.tsx';
+import { SessionClientLink } from '../../shared/client-display/client-link.tsx';
 import { useFailures } from '../../shared/commands/use-failures.ts';
 import { useQuery } from '../../shared/commands/use-query.ts';
 import { FailureText } from '../../shared/text/failure-text.tsx';

@@ -8,7 +8,7 @@ import type { LabelKey } from '#renderer/i18n/translate.ts';
 import { selectNow } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { useCan } from '../../shared/capabilities/use-can.ts';
-import { OwnerLink } from '../../shared/clients/client-link.tsx';
+import { OwnerLink } from '../../shared/client-display/client-link.tsx';
 import { useCommand } from '../../shared/commands/use-command.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
 import { useAge } from '../../shared/text/use-age.ts';

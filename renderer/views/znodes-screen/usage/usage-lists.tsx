@@ -9,7 +9,7 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { routeHash } from '#renderer/store/route.ts';
 import { Segmented } from '#renderer/ui/segmented.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
-import { SessionClientLink } from '../../shared/clients/client-link.tsx';
+import { SessionClientLink } from '../../shared/client-display/client-link.tsx';
 import { useFormats } from '../../shared/text/use-formats.ts';
 
 const rowsMax = 20;

@@ -16,7 +16,7 @@ import { type Column, DataTable } from '#renderer/ui/data-table.tsx';
 import { Hint } from '#renderer/ui/hint.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
 import { useClientFault } from '../../faults-screen/use-client-fault.tsx';
-import { SessionClientLink, useSessionsById } from '../../shared/clients/client-link.tsx';
+import { SessionClientLink, useSessionsById } from '../../shared/client-display/client-link.tsx';
 import { useLastKnown } from '../../shared/commands/use-last-known.ts';
 import { useQuery } from '../../shared/commands/use-query.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
