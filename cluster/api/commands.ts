@@ -6,8 +6,6 @@
 import type { z } from 'zod';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { DisplayText } from '#i18n/message.ts';
-import { clientCommands } from './clients/clients.ts';
-import { requestCommands } from './clients/requests.ts';
 import { drillCommands } from './drills/drill-commands.ts';
 import { ensembleCommands } from './ensemble/ensemble-commands.ts';
 import { wordCommands } from './ensemble/four-letter-words.ts';
@@ -32,6 +30,8 @@ import { nextStepCommands } from './recovery/next-step.ts';
 import { recoveryCommands } from './recovery/recovery-commands.ts';
 import { connectionCommands } from './remote/connections.ts';
 import { remoteStatusCommands } from './remote/remote-status.ts';
+import { clientCommands } from './traffic/clients.ts';
+import { requestCommands } from './traffic/requests.ts';
 import { sessionCommands } from './tree/sessions.ts';
 import { treeBrowsingCommands } from './tree/tree-browsing-commands.ts';
 import { remoteTreeCommands } from './tree/tree-remote-commands.ts';

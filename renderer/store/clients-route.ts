@@ -1,6 +1,6 @@
 /** The pages of the Clients screen, and their form in the URL. */
 
-import { type GroupField, groupFields } from '#api/clients/requests.ts';
+import { type GroupField, groupFields } from '#api/traffic/requests.ts';
 import { hexId, parseId } from '#base/ids.ts';
 import { type OperationName, operationNames } from '#base/request-kinds.ts';
 

@@ -31,8 +31,12 @@ describe.each(['5648160c', '1cc8c8a0', '995096af', '55281a1b', '943dcd8e'] as co
       );
       // These settings have no effect.
       const { drillOpen: _drill, timelineOpen: _timeline, tourSeen: _tour, ...effective } = settings;
-      const { 'go.sessions': clientsKeys, ...kept } = effective.shortcuts;
-      const shortcuts = { ...kept, 'go.clients': clientsKeys };
+      const shortcuts = Object.fromEntries(
+        Object.entries(effective.shortcuts).map(([name, keys]) => [
+          name.replace(/sessions$/, 'clients'),
+          keys,
+        ]),
+      );
       expect(parsePreferences(withClientsShortcut(settings) as typeof settings)).toMatchObject({
         ...effective,
         shortcuts,

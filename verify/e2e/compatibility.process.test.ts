@@ -209,8 +209,12 @@ forReleases(
       const response = await fetch(`${url}preferences`, request);
       // These versions stored their default choice of charts, which now follows the cluster.
       const metrics = { ...settings.metrics, hidden: null };
-      const { 'go.sessions': clientsKeys, ...kept } = settings.shortcuts;
-      const shortcuts = { ...kept, 'go.clients': clientsKeys };
+      const shortcuts = Object.fromEntries(
+        Object.entries(settings.shortcuts).map(([name, keys]) => [
+          name.replace(/sessions$/, 'clients'),
+          keys,
+        ]),
+      );
       expect(await response.json()).toMatchObject({
         settings: { ...settings, metrics, shortcuts },
         favourites,

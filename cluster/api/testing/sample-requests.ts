@@ -1,5 +1,5 @@
 /** A row of the record of requests, for tests. */
-import type { RequestRow } from '../clients/requests.ts';
+import type { RequestRow } from '../traffic/requests.ts';
 
 export const sampleRow = (changes: Partial<RequestRow> = {}): RequestRow => ({
   id: 1,

@@ -5,10 +5,10 @@
 
 import { z } from 'zod';
 import { decimalId } from '../bytes.ts';
-import { clientReference } from '../clients/clients.ts';
 import { displayText } from '../display-text.ts';
 import { apiError } from '../errors.ts';
 import { member } from '../member-id.ts';
+import { clientReference } from '../traffic/clients.ts';
 import { znodePathLengthMax } from './znode.ts';
 
 /** The limit on sessions, ephemeral znodes, watches or paths per response. */

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { type RequestGap, requestFilter } from '#api/clients/requests.ts';
 import { sampleRow } from '#api/testing/sample-requests.ts';
+import { type RequestGap, requestFilter } from '#api/traffic/requests.ts';
 import { fail, ok } from '#base/result.ts';
 import { usageFailure } from '../shared/outcome.ts';
 import { readBatches } from './follow.ts';
@@ -15,7 +15,7 @@ const page = (ids: readonly number[], changes: Partial<RowPage>) =>
     ...changes,
   });
 const gap = (fromMs: number, toMs: number | null): RequestGap => ({
-  kind: 'memberSilent',
+  kind: 'memberUnresponsive',
   member: 1,
   fromMs,
   toMs,

@@ -1,7 +1,7 @@
 /** Prints each new row and gap of the record once, until a signal, a closed pipe or the end of the instance. */
 
 import { setTimeout as delay } from 'node:timers/promises';
-import { type RequestGap, requestRowsMax } from '#api/clients/requests.ts';
+import { type RequestGap, requestRowsMax } from '#api/traffic/requests.ts';
 import { ok, type Result } from '#base/result.ts';
 import { type CliFailure, type FormatOptions, printError, printLine } from '../shared/outcome.ts';
 import { stopSignals } from '../shared/stop-signals.ts';

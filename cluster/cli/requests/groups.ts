@@ -1,8 +1,8 @@
 /** Prints the counts of the recorded requests. If they are grouped by client, each client has its own block. */
 
-import type { ClientView, FiredWatchView } from '#api/clients/clients.ts';
-import type { GroupField, RequestGroup } from '#api/clients/requests.ts';
 import type { CommandInput, CommandOutput } from '#api/commands.ts';
+import type { ClientView, FiredWatchView } from '#api/traffic/clients.ts';
+import type { GroupField, RequestGroup } from '#api/traffic/requests.ts';
 import { durationText } from '#base/duration-text.ts';
 import { isWithin } from '#base/path.ts';
 import { isEventOperation } from '#base/request-kinds.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { RequestGap, RequestGroup, RequestRow } from '#api/clients/requests.ts';
 import { sampleRow } from '#api/testing/sample-requests.ts';
+import type { RequestGap, RequestGroup, RequestRow } from '#api/traffic/requests.ts';
 import { groupsText } from './groups.ts';
 import { pageText } from './rows.ts';
 import { traceText } from './trace.ts';

@@ -1,7 +1,7 @@
 /** `requests`: prints, follows, groups and traces the recorded requests of a local ensemble. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { type GroupField, groupFields, type RequestFilter, requestRowsMax } from '#api/clients/requests.ts';
+import { type GroupField, groupFields, type RequestFilter, requestRowsMax } from '#api/traffic/requests.ts';
 import { isValidPath } from '#base/path.ts';
 import { type OperationName, operationNames } from '#base/request-kinds.ts';
 import { type InstanceOptions, withInstance, withInstanceOptions } from '../shared/instance-client.ts';

@@ -1,6 +1,6 @@
 /** The rows of the record as lines of a table, with its gaps between them. */
 
-import type { RequestGap, RequestRow } from '#api/clients/requests.ts';
+import type { RequestGap, RequestRow } from '#api/traffic/requests.ts';
 import { durationText } from '#base/duration-text.ts';
 import { isEventOperation } from '#base/request-kinds.ts';
 import { sizeText } from '#base/size-text.ts';

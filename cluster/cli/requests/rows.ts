@@ -1,7 +1,7 @@
 /** Reads and prints the newest rows of the record. */
 
-import { type RequestFilter, requestRowsMax } from '#api/clients/requests.ts';
 import type { CommandOutput } from '#api/commands.ts';
+import { type RequestFilter, requestRowsMax } from '#api/traffic/requests.ts';
 import { ok, type Result } from '#base/result.ts';
 import { countText } from '../shared/count-text.ts';
 import type { InstanceClient } from '../shared/instance-client.ts';

@@ -1,6 +1,6 @@
 /** Describes the clients of a local ensemble, and their watches that have fired. */
 
-import type { ClientReference, ClientView, FiredWatchView } from '#api/clients/clients.ts';
+import type { ClientReference, ClientView, FiredWatchView } from '#api/traffic/clients.ts';
 import { durationText } from '#base/duration-text.ts';
 import { clockTime } from '#base/timestamp.ts';
 import { countText } from './count-text.ts';

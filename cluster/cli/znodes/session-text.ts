@@ -1,6 +1,6 @@
 /** Sessions and watches for a terminal. Only a local ensemble has `clients`, an `owner` and fired watches. */
 
-import type { ClientView, FiredWatchView } from '#api/clients/clients.ts';
+import type { ClientView, FiredWatchView } from '#api/traffic/clients.ts';
 import type { RatedSession } from '#api/tree/session-rates.ts';
 import {
   type SessionDetail,

@@ -2,8 +2,8 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Command } from 'commander';
-import { type ClientView, clientsListedMax, type FiredWatchView } from '#api/clients/clients.ts';
 import { unavailableReason } from '#api/engine/engine-capabilities.ts';
+import { type ClientView, clientsListedMax, type FiredWatchView } from '#api/traffic/clients.ts';
 import { withRates } from '#api/tree/session-rates.ts';
 import { type SessionList, type SessionView, sessionsListedMax } from '#api/tree/sessions.ts';
 import { assert } from '#base/assert.ts';

@@ -6,12 +6,8 @@ import { resumedSessionId, type ServerHello } from '#engine/store/wire/connect-c
 import { reservedXids } from '#engine/store/wire/opcodes.ts';
 import { type Exchange, eventExchange, zxidAt } from './exchange.ts';
 import type { PendingRequest } from './pending-requests.ts';
-import {
-  ConnectionRequests,
-  type Reply,
-  type RequestOrigin,
-  type RequestRecorder,
-} from './request-recorder.ts';
+import { ConnectionRequests, type Reply, type RequestRecorder } from './request-recorder.ts';
+import type { RequestOrigin } from './traffic-report.ts';
 
 const loginsMax = 1_000;
 

@@ -5,13 +5,13 @@
 
 import { int32At } from '#base/frames.ts';
 import { isFailure } from '#base/request-kinds.ts';
-import type { ClientRole } from '#engine/store/wire/connect-client.ts';
 import { opcodes } from '#engine/store/wire/opcodes.ts';
 import { decodeRequest } from '#engine/store/wire/request.ts';
 import { describeExchange, type Exchange, errorCodeOf, hasFailed, shortened, zxidAt } from './exchange.ts';
 import type { PendingRequest } from './pending-requests.ts';
 import { RepeatedRequest } from './repeated-request.ts';
-import { Tallies, type Tally, tallyOf } from './tallies.ts';
+import { Tallies, tallyOf } from './tallies.ts';
+import type { RequestOrigin, RequestReport } from './traffic-report.ts';
 import type { Field } from './write-records.ts';
 
 const rowsPerSecondMax = 100;
@@ -21,20 +21,6 @@ const memberRowsPerSecond = 1_000;
 const burstSeconds = 10;
 const burstRowsMin = 5;
 const repeatedMax = 8;
-
-export interface RequestOrigin {
-  /** The decimal session id. Null if the connection has got no session, and has asked for a new one. */
-  readonly session: string | null;
-  readonly role: ClientRole;
-  readonly address: string;
-}
-
-/** What one connection has done since the last report. */
-export interface RequestReport extends RequestOrigin {
-  readonly listed: readonly Exchange[];
-  readonly counted: readonly Tally[];
-  readonly pings: number;
-}
 
 /** The frame starts at the field, and is cut at `end` if it is very large. */
 export interface Reply extends Field {

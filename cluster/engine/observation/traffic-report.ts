@@ -1,7 +1,8 @@
 /** What a member, or the proxy of a ZooKeeper server, reports about its clients. Only `record` has monotonic times. */
 
 import type { ClientRole } from '#engine/store/wire/connect-client.ts';
-import type { RequestReport } from './request-recorder.ts';
+import type { Exchange } from './exchange.ts';
+import type { Tally } from './tallies.ts';
 import type { TracedRequest } from './traced-requests.ts';
 
 /** A request that takes at least this long counts as a time without service. */
@@ -77,6 +78,20 @@ export interface LogChange {
   readonly to: number;
   /** The clients' writes among the discarded entries. */
   readonly writes: readonly { readonly session: string; readonly path: string }[];
+}
+
+export interface RequestOrigin {
+  /** The decimal session id. Null if the connection has got no session, and has asked for a new one. */
+  readonly session: string | null;
+  readonly role: ClientRole;
+  readonly address: string;
+}
+
+/** What one connection has done since the last report. */
+export interface RequestReport extends RequestOrigin {
+  readonly listed: readonly Exchange[];
+  readonly counted: readonly Tally[];
+  readonly pings: number;
 }
 
 export interface TrafficReport {

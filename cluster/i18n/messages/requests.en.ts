@@ -13,7 +13,7 @@ export const requestsMessages = defineMessages('requests', {
   endedConsole: 'Ended console sessions',
 
   memberExited: 'Member {member} exited. Its last requests may be missing.',
-  memberSilent: 'Member {member} is not reporting. Its latest requests may be missing.',
+  memberUnresponsive: 'Member {member} is not reporting. Its latest requests may be missing.',
   unobserved: "Muster does not see the sessions that use TLS or a ZooKeeper server's own port.",
 
   setAgain: 'set again',

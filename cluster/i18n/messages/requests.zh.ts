@@ -14,7 +14,7 @@ export const requests: Translation<typeof requestsMessages> & ErrorTranslation<t
   endedConsole: '已结束的控制台会话',
 
   memberExited: '成员 {member} 已退出，它最后的请求可能缺失。',
-  memberSilent: '成员 {member} 没有上报，它最近的请求可能缺失。',
+  memberUnresponsive: '成员 {member} 没有上报，它最近的请求可能缺失。',
   unobserved: 'Muster 看不到使用 TLS 或 ZooKeeper 服务器自身端口的会话。',
 
   setAgain: '已重新设置',

@@ -1,8 +1,8 @@
 // @module-tag slow-file
 import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { RequestRow, WriteTrace } from '#api/clients/requests.ts';
 import type { CommandName, CommandOutput } from '#api/commands.ts';
+import type { RequestRow, WriteTrace } from '#api/traffic/requests.ts';
 import { noon } from '#renderer/store/testing/samples.ts';
 import { sessionList } from '#renderer/testing/session-list.ts';
 import { orders, sampleClient, sampleFiredWatch, sampleRequest } from '../testing/client-samples.ts';

@@ -1,6 +1,6 @@
 /** Samples of the clients of a local ensemble and of their requests. */
-import type { ClientReference, ClientView, FiredWatchView } from '#api/clients/clients.ts';
-import type { RequestRow } from '#api/clients/requests.ts';
+import type { ClientReference, ClientView, FiredWatchView } from '#api/traffic/clients.ts';
+import type { RequestRow } from '#api/traffic/requests.ts';
 import { noon } from '#renderer/store/testing/samples.ts';
 
 export const orders: ClientReference = {

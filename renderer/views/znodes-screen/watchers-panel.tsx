@@ -1,6 +1,6 @@
 /** The clients that watch a znode, directly or through a recursive watch on an ancestor, and the watches that have fired. */
 
-import type { FiredWatchView } from '#api/clients/clients.ts';
+import type { FiredWatchView } from '#api/traffic/clients.ts';
 import { type SessionView, sessionsListedMax, type WatchKind } from '#api/tree/sessions.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectChroot } from '#renderer/store/selectors.ts';

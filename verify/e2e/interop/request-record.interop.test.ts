@@ -1,9 +1,9 @@
 /** The record of requests, compared with the packets that three clients receive through leader kills and expiries. */
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { type RequestGap, type RequestRow, requestFilter, requestRowsMax } from '#api/clients/requests.ts';
 import { engineNames } from '#api/engine/engines.ts';
 import { faultRequest } from '#api/faults/faults.ts';
+import { type RequestGap, type RequestRow, requestFilter, requestRowsMax } from '#api/traffic/requests.ts';
 import { createSeededRandom } from '#base/seeded-random.ts';
 import { repositoryRoot } from '#build/make.js';
 import { compileCClient, findCClient } from '../testing/c-client.ts';

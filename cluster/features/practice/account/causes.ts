@@ -14,7 +14,8 @@ import { accountMessages } from '#i18n/messages/account.en.ts';
 import { accountCausesMessages as messages } from '#i18n/messages/account-causes.en.ts';
 import { openingMessages } from '#i18n/messages/opening.en.ts';
 import { timelineMessages } from '#i18n/messages/timeline.en.ts';
-import { hasTimedOutDisconnected, type ObservedSession } from '../client-history/session-history.ts';
+import type { ObservedSession } from '../client-history/observed-client.ts';
+import { hasTimedOutDisconnected } from '../client-history/session-history.ts';
 
 /**
  * How well each kind explains a failure. Muster has observed an exit, a pause, a fault or damaged data itself. A symptom, such as

@@ -7,7 +7,8 @@ import type { Consequence } from '#features/shared/timeline/opening.ts';
 import { type DisplayText, uniqueTexts } from '#i18n/message.ts';
 import { openingMessages as messages } from '#i18n/messages/opening.en.ts';
 import { timelineMessages } from '#i18n/messages/timeline.en.ts';
-import { hasTimedOutDisconnected, type ObservedSession } from '../client-history/session-history.ts';
+import type { ObservedSession } from '../client-history/observed-client.ts';
+import { hasTimedOutDisconnected } from '../client-history/session-history.ts';
 import { shortList } from '../client-history/session-text.ts';
 
 /** Further applications are only listed by their names. */

@@ -4,7 +4,7 @@ import type { AffectedClient, ClientGroup } from '#api/history/accounts.ts';
 import { durationText } from '#base/duration-text.ts';
 import { type DisplayText, joinText } from '#i18n/message.ts';
 import { accountMessages as messages } from '#i18n/messages/account.en.ts';
-import type { ObservedSession } from '../client-history/session-history.ts';
+import type { ObservedSession } from '../client-history/observed-client.ts';
 import { endText, itemsNamedMax, lostItems } from '../client-history/session-text.ts';
 import { isOwn, nameClients } from './client-consequences.ts';
 

@@ -6,11 +6,8 @@ import { notableWaitMs, type WaitStart } from '#engine/observation/traffic-repor
 import { isContender } from '#features/shared/inspect/session-name.ts';
 import { type DisplayText, joinText, uniqueTexts } from '#i18n/message.ts';
 import { accountMessages as messages } from '#i18n/messages/account.en.ts';
-import {
-  type Interruption,
-  isDisconnected,
-  type ObservedSession,
-} from '../client-history/session-history.ts';
+import type { ObservedSession } from '../client-history/observed-client.ts';
+import { type Interruption, isDisconnected } from '../client-history/session-history.ts';
 import { shortList } from '../client-history/session-text.ts';
 import type { Delay } from './client-consequences.ts';
 import { groupClients, heldLocks, type Impact, impactText, type Row, waitText } from './client-groups.ts';

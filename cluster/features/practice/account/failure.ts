@@ -11,11 +11,8 @@ import { accountMessages } from '#i18n/messages/account.en.ts';
 import { openingMessages } from '#i18n/messages/opening.en.ts';
 import { repairMessages } from '#i18n/messages/repair.en.ts';
 import { timelineMessages } from '#i18n/messages/timeline.en.ts';
-import {
-  type IdentifySession,
-  isDisconnected,
-  type ObservedSession,
-} from '../client-history/session-history.ts';
+import type { ObservedSession } from '../client-history/observed-client.ts';
+import { type IdentifySession, isDisconnected } from '../client-history/session-history.ts';
 import { shortList } from '../client-history/session-text.ts';
 import { isCutKind } from '../faults/cut-requests.ts';
 import type { LocalTimeline } from '../timeline/local-timeline.ts';

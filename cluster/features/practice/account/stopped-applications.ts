@@ -3,7 +3,8 @@
 import { applicationName, applicationRoot } from '#api/workload/applications.ts';
 import type { WorkloadView } from '#api/workload/workload.ts';
 import { isWithin } from '#base/path.ts';
-import type { ObservedSession, SessionHistory } from '../client-history/session-history.ts';
+import type { ObservedSession } from '../client-history/observed-client.ts';
+import type { SessionHistory } from '../client-history/session-history.ts';
 
 /** Marks a disconnected session as closed if all its watches and ephemeral znodes belong to a stopped application. */
 export function closeStoppedApplications(sessions: SessionHistory, { state, request }: WorkloadView): void {

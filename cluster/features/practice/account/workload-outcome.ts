@@ -7,7 +7,8 @@ import { isContender } from '#features/shared/inspect/session-name.ts';
 import { stalledAfterMs } from '#features/shared/workload/applications/client-output.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { accountMessages as messages } from '#i18n/messages/account.en.ts';
-import type { ObservedSession, SessionHistory } from '../client-history/session-history.ts';
+import type { ObservedSession } from '../client-history/observed-client.ts';
+import type { SessionHistory } from '../client-history/session-history.ts';
 
 type Line = NonNullable<FailureSummary['workload']>;
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ObservedSession } from '../client-history/session-history.ts';
+import type { ObservedSession } from '../client-history/observed-client.ts';
 import { keepAbandonedSessions } from './abandoned-sessions.ts';
 import type { Observation } from './observation.ts';
 import { connectedClient } from './tested-application.ts';

@@ -8,7 +8,7 @@ import { parseServers } from '#base/connect-string.ts';
 import { fail, ok } from '#base/result.ts';
 import { renewSession } from '#client/renew-session.ts';
 import { applicationTestMessages as messages } from '#i18n/messages/application-test.en.ts';
-import type { ObservedSession } from '../client-history/session-history.ts';
+import type { ObservedSession } from '../client-history/observed-client.ts';
 import type { Observation } from './observation.ts';
 import type { Tested } from './round-options.ts';
 import { fullTimeoutMs } from './rules/run-record.ts';

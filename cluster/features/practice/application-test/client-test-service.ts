@@ -8,7 +8,7 @@ import {
   applicationTestErrors,
   applicationTestMessages as messages,
 } from '#i18n/messages/application-test.en.ts';
-import type { ObservedSession } from '../client-history/session-history.ts';
+import type { ObservedSession } from '../client-history/observed-client.ts';
 import { shortList } from '../client-history/session-text.ts';
 import { systemClock } from './clock.ts';
 import { nothingToCompare, observeControl } from './control-round.ts';

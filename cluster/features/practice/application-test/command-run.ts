@@ -10,7 +10,7 @@ import { startRoleRelay } from '#client/role-relay.ts';
 import type { ConnectionReport } from '#engine/observation/traffic-report.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { applicationTestMessages as messages } from '#i18n/messages/application-test.en.ts';
-import type { ObservedSession } from '../client-history/session-history.ts';
+import type { ObservedSession } from '../client-history/observed-client.ts';
 import { shortList } from '../client-history/session-text.ts';
 import { systemClock } from './clock.ts';
 import { Observation } from './observation.ts';

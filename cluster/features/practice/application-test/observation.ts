@@ -8,7 +8,7 @@ import { ok } from '#base/result.ts';
 import type { Stop } from '#base/scope.ts';
 import type { TrafficReport } from '#engine/observation/traffic-report.ts';
 import type { DisplayText } from '#i18n/message.ts';
-import type { ObservedSession } from '../client-history/session-history.ts';
+import type { ObservedSession } from '../client-history/observed-client.ts';
 import type { Clock } from './clock.ts';
 import { RunRecord, type SessionState } from './rules/run-record.ts';
 import type { TestEnsemble } from './test-ensemble.ts';

@@ -8,7 +8,7 @@ import { hexId } from '#base/ids.ts';
 import { majorityOf } from '#base/majority.ts';
 import { fail, ok } from '#base/result.ts';
 import { applicationTestMessages as messages } from '#i18n/messages/application-test.en.ts';
-import type { ObservedSession } from '../client-history/session-history.ts';
+import type { ObservedSession } from '../client-history/observed-client.ts';
 import type { Observation } from './observation.ts';
 import type { Tested } from './round-options.ts';
 import type { RoundFault } from './rules/rounds.ts';

@@ -3,7 +3,7 @@
 import type { TestFinding } from '#api/faults/application-tests.ts';
 import type { Result } from '#base/result.ts';
 import type { DisplayText } from '#i18n/message.ts';
-import type { ObservedSession } from '../client-history/session-history.ts';
+import type { ObservedSession } from '../client-history/observed-client.ts';
 import { type Expectation, longestPeriodMs, startupMs } from './rules/expectation.ts';
 import { periodsAllowed } from './rules/period.ts';
 import type { RoundFault } from './rules/rounds.ts';

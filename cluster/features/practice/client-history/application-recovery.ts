@@ -16,8 +16,9 @@ import { clientRecoveryMessages as messages } from '#i18n/messages/client-recove
 import type { ClientSource } from './client-source.ts';
 import { describeItem, type MissingItem, missingItemsMax, type TableHost } from './item-table.ts';
 import { MissingItems } from './missing-items.ts';
+import type { ObservedSession } from './observed-client.ts';
 import { hasRecovered, reactionMs, retryMs, settlingMs } from './recovery-rules.ts';
-import type { ObservedSession, SessionHistory } from './session-history.ts';
+import type { SessionHistory } from './session-history.ts';
 import { replacementsText, shortList } from './session-text.ts';
 
 const updatePeriodMs = 400;

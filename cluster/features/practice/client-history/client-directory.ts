@@ -3,7 +3,6 @@
  * client once its process and its name show that it continues that one.
  */
 
-import type { ClientReference } from '#api/clients/clients.ts';
 import { hexId } from '#base/ids.ts';
 import { withoutIds } from '#base/path-pattern.ts';
 import { take } from '#base/take.ts';
@@ -11,7 +10,8 @@ import type { DisplayText } from '#i18n/message.ts';
 import { accountMessages } from '#i18n/messages/account.en.ts';
 import { requestsMessages as messages } from '#i18n/messages/requests.en.ts';
 import type { ClientProcess } from '../client-processes/find-owners.ts';
-import type { ObservedSession } from './session-history.ts';
+import type { ObservedSession } from './observed-client.ts';
+import { Client } from './observed-client.ts';
 
 type Role = ObservedSession['role'];
 
@@ -23,58 +23,10 @@ const shortSessionMs = 2_000;
 /** For this long, the identifier in a lock replaces a name that comes from a registration. */
 const namingMs = 2_000;
 
-export class Client {
-  readonly id: number;
-  readonly role: Role;
-  process: ClientProcess | null = null;
-  /** The name from its own znodes. */
-  ownName: { readonly text: DisplayText; readonly isLabel: boolean; readonly atMs: number } | null = null;
-  /** It applies while the client has no name of its own. */
-  givenName: DisplayText;
-  sinceMs: number;
-  readonly sessions = new Set<ObservedSession>();
-  ended: { readonly count: number; readonly totalMs: number; readonly last: ObservedSession } | null = null;
-  /** The client that has taken over its sessions and its requests. A collection stands for unrelated clients. */
-  successor: Client | null = null;
-  isCollection = false;
-
-  constructor(id: number, start: { readonly role: Role; readonly name: DisplayText; readonly atMs: number }) {
-    this.id = id;
-    this.role = start.role;
-    this.givenName = start.name;
-    this.sinceMs = start.atMs;
-  }
-
-  get current(): Client {
-    return this.successor?.current ?? this;
-  }
-
-  get name(): DisplayText {
-    if (this.successor?.isCollection === false) return this.successor.name;
-    return this.ownName?.text ?? this.givenName;
-  }
-
-  rename(text: DisplayText): void {
-    if (this.successor?.isCollection === false) this.successor.rename(text);
-    else this.ownName = { text, isLabel: true, atMs: this.sinceMs };
-  }
-
-  get reference(): ClientReference {
-    const { id, name, role, process } = this.current;
-    return { id, name, role, process };
-  }
-
-  get isConnected(): boolean {
-    return [...this.sessions].some(
-      ({ connection }) => connection.closedAtMs === null && !connection.isClosing,
-    );
-  }
-}
-
 interface DirectoryHost {
   nowMs(): number;
   /** Finds the process of a new session, if the system tells it. */
-  lookUp(address: string, found: (process: ClientProcess | null) => void): void;
+  lookUp(session: ObservedSession, found: (process: ClientProcess | null) => void): void;
   merged(client: Client, successor: Client): void;
 }
 
@@ -101,10 +53,10 @@ export class ClientDirectory {
   }
 
   opened(session: ObservedSession): void {
-    const { client, role, connection } = session;
+    const { client, role } = session;
     client.sessions.add(session);
     if (role !== 'application') return;
-    this.#host.lookUp(connection.address, (process) => {
+    this.#host.lookUp(session, (process) => {
       if (process !== null && client.successor === null) this.#identify(client, process);
     });
   }
@@ -243,10 +195,14 @@ export class ClientDirectory {
   }
 
   #endedOf(role: Role): Client {
-    const { endedWorkload: workload, endedLoad: load, endedConsole: console, earlierClients } = messages;
+    const names = {
+      workload: messages.endedWorkload,
+      load: messages.endedLoad,
+      console: messages.endedConsole,
+    };
     return this.#collection(
       role,
-      { workload, load, console, application: earlierClients, example: earlierClients }[role],
+      role === 'application' || role === 'example' ? messages.earlierClients : names[role],
     );
   }
 

@@ -8,12 +8,8 @@ import { linkSessions } from '#features/shared/timeline/session-chains.ts';
 import { joinEqual, overlay, RangeSet, Track, totalMs } from '#features/shared/timeline/spans.ts';
 import { timelineMessages as messages } from '#i18n/messages/timeline.en.ts';
 import { hasMissedPromotion, LockHolders, type LockPlace } from './lock-holders.ts';
-import {
-  endedSessionsMax,
-  type Interruption,
-  isDisconnected,
-  type ObservedSession,
-} from './session-history.ts';
+import type { ObservedSession } from './observed-client.ts';
+import { endedSessionsMax, type Interruption, isDisconnected } from './session-history.ts';
 
 const changesPerClientMax = 200;
 

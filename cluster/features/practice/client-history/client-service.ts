@@ -13,13 +13,9 @@ import { ClientDirectory } from './client-directory.ts';
 import { ClientLanes } from './client-lanes.ts';
 import type { ClientSource } from './client-source.ts';
 import { findEndedSessions } from './ended-sessions.ts';
+import type { ObservedSession } from './observed-client.ts';
 import { RequestLog } from './request-log.ts';
-import {
-  type HoldingsListener,
-  type Interruption,
-  type ObservedSession,
-  SessionHistory,
-} from './session-history.ts';
+import { type HoldingsListener, type Interruption, SessionHistory } from './session-history.ts';
 import { listByMember } from './session-lists.ts';
 import { UnobservedSessions } from './unobserved-sessions.ts';
 
@@ -58,7 +54,11 @@ export class ClientService {
     this.recovery = new ApplicationRecovery(source, () => this.sessions, listener);
     this.directory = new ClientDirectory({
       nowMs: source.nowMs,
-      lookUp: (address, found) => source.run(async () => found(await source.processes.ownerOf(address))),
+      lookUp: (session, found) =>
+        source.run(async () => {
+          const isOpen = () => session.connection.closedAtMs === null;
+          found(await source.processes.ownerOf(session.connection.address, isOpen));
+        }),
       merged: (client, successor) => this.requests.merge(client, successor),
     });
     this.requests = new RequestLog(

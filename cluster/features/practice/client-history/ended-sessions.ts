@@ -3,7 +3,8 @@
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { logFilter, logSearchResultsMax } from '#api/history/log.ts';
 import type { ClientSource } from './client-source.ts';
-import type { ObservedSession, SessionHistory } from './session-history.ts';
+import type { ObservedSession } from './observed-client.ts';
+import type { SessionHistory } from './session-history.ts';
 
 const searchPagesMax = 40;
 /** A smaller difference between the clocks can be the delay of a report. */

@@ -6,8 +6,8 @@ import { watchBits } from '#engine/observation/watched-paths.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { clientRecoveryMessages as messages } from '#i18n/messages/client-recovery.en.ts';
 import { ItemTable, type TableHost } from './item-table.ts';
+import type { ObservedSession } from './observed-client.ts';
 import type { ZnodeRoles } from './recovery-rules.ts';
-import type { ObservedSession } from './session-history.ts';
 import { kindsOf, type WatchKind, watchKinds, watchText } from './watch-kinds.ts';
 import { isRecursive, WatchSuccessors } from './watch-successors.ts';
 

@@ -7,9 +7,10 @@ import type { Ephemeral } from './ephemeral-owners.ts';
 import type { ItemTable, MissingItem, TableHost } from './item-table.ts';
 import { LostEphemerals } from './lost-ephemerals.ts';
 import { LostWatches } from './lost-watches.ts';
+import type { ObservedSession } from './observed-client.ts';
 import { OwnLocks } from './own-locks.ts';
 import { ZnodeRoles } from './recovery-rules.ts';
-import type { HoldingsListener, Interruption, ObservedSession, SessionHistory } from './session-history.ts';
+import type { HoldingsListener, Interruption, SessionHistory } from './session-history.ts';
 import { UsedPaths } from './used-paths.ts';
 
 export type { MissingItem };

@@ -1,17 +1,16 @@
 /** Keeps the requests that the members report: their rows, their counts, and the times for which they are missing. */
 
-import type { RequestGap } from '#api/clients/requests.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
+import type { RequestGap } from '#api/traffic/requests.ts';
 import { isEventOperation, isFailure, isWriteOperation } from '#base/request-kinds.ts';
 import { eventExchange } from '#engine/observation/exchange.ts';
-import type { RequestOrigin } from '#engine/observation/request-recorder.ts';
+import type { RequestOrigin } from '#engine/observation/traffic-report.ts';
 import { recordPeriodMsMax, type TrafficReport } from '#engine/observation/traffic-report.ts';
 import { requestsMessages as messages } from '#i18n/messages/requests.en.ts';
-import type { Client } from './client-directory.ts';
 import type { ClientSource } from './client-source.ts';
+import type { Client, ObservedSession } from './observed-client.ts';
 import { RequestCounts } from './request-counts.ts';
 import { isTally, RequestRows, type Row, type RowOrigin, tallyOfRow } from './request-rows.ts';
-import type { ObservedSession } from './session-history.ts';
 import { WriteStages } from './write-stages.ts';
 
 const gapsMax = 200;
@@ -58,11 +57,11 @@ export class RequestLog {
       ({ id: member, process, reportedAtMs }): RequestGap | [] =>
         'pid' in process && reportedAtMs !== null && nowMs - reportedAtMs > silentMs
           ? {
-              kind: 'memberSilent',
+              kind: 'memberUnresponsive',
               member,
               fromMs: this.#completeUntilMs(member),
               toMs: null,
-              text: messages.memberSilent({ member }),
+              text: messages.memberUnresponsive({ member }),
             }
           : [],
     );

@@ -5,9 +5,9 @@
 
 import { isFailure } from '#base/request-kinds.ts';
 import type { Exchange } from '#engine/observation/exchange.ts';
-import type { RequestOrigin } from '#engine/observation/request-recorder.ts';
 import { type Tally, tallyOf } from '#engine/observation/tallies.ts';
-import type { Client } from './client-directory.ts';
+import type { RequestOrigin } from '#engine/observation/traffic-report.ts';
+import type { Client } from './observed-client.ts';
 
 /** A row with a long path or with the operations of a `multi` counts as several. */
 export const rowsMax = { successes: 50_000, failures: 20_000 } as const;

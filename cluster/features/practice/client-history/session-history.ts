@@ -5,41 +5,15 @@ import { hexId } from '#base/ids.ts';
 import { take } from '#base/take.ts';
 import type { ConnectionReport, TrafficReport, WaitStart } from '#engine/observation/traffic-report.ts';
 import { WriteCursor, writeKinds } from '#engine/observation/write-records.ts';
-import type { DisplayText } from '#i18n/message.ts';
 import { accountMessages as messages } from '#i18n/messages/account.en.ts';
-import type { Client, ClientDirectory } from './client-directory.ts';
+import type { ClientDirectory } from './client-directory.ts';
 import { type Ephemeral, EphemeralOwners } from './ephemeral-owners.ts';
 import { FiredWatches } from './fired-watches.ts';
 import { hasMissedPromotion } from './lock-holders.ts';
+import type { ObservedSession } from './observed-client.ts';
 
 /** The limit applies to the expired and to the closed sessions separately, so that neither displaces the other. */
 export const endedSessionsMax = 1_000;
-
-export interface ObservedSession {
-  readonly id: string;
-  readonly role: ConnectionReport['role'];
-  /** The client as which it has begun. */
-  readonly client: Client;
-  readonly name: DisplayText;
-  readonly openedAtMs: number;
-  /** The latest connection, and its member. */
-  connection: ConnectionReport;
-  member: number;
-  writes: number;
-  /** The paths that the latest connection of an application watches, with their `watchBits`. */
-  readonly watched: Map<string, number>;
-  /** Null until a watch has fired. */
-  fired: FiredWatches | null;
-  /** Its program has exited while nothing was wrong, so its expiry is no failure. */
-  hasQuit: boolean;
-  /** The start of the present time without service. */
-  unserved: WaitStart | null;
-  /** When a fault has cut the links of the latest connection. The client notices that only after a timeout. */
-  cutAtMs: number | null;
-  /** It has expired after its client had sent nothing on an open connection, as a suspended process does. */
-  isSilent: boolean;
-  end: SessionEnd | null;
-}
 
 /** A time without service that has ended. */
 export interface Interruption extends WaitStart {

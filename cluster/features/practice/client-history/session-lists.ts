@@ -1,7 +1,8 @@
 /** Orders and formats the observed sessions for the console and the command line. */
 
 import type { MemberClients } from '#api/history/observed-sessions.ts';
-import { isDisconnected, type ObservedSession } from './session-history.ts';
+import type { ObservedSession } from './observed-client.ts';
+import { isDisconnected } from './session-history.ts';
 
 const namedPerMemberMax = 8;
 

@@ -3,7 +3,7 @@
 import { ancestorsOf } from '#base/path.ts';
 import { take } from '#base/take.ts';
 import { watchBits } from '#engine/observation/watched-paths.ts';
-import type { ObservedSession } from './session-history.ts';
+import type { ObservedSession } from './observed-client.ts';
 import { coveredKinds, type WatchKind } from './watch-kinds.ts';
 
 const watchesPerSessionMax = 200_000;

@@ -8,7 +8,7 @@ it.each([
   ['/usr/bin/python3.11 -u /srv/orders.py --password secret', 'orders.py'],
   ['python3 -m shop.worker', 'shop.worker'],
   ['python3 -c secret.py', 'python3'],
-  ['node --title secret /srv/gateway.cjs', 'gateway.cjs'],
+  ['node --title secret --require setup.cjs /srv/gateway.cjs', 'gateway.cjs'],
   ['java -Dtoken=secret -cp Lib org.apache.zookeeper.ZooKeeperMain -server a', 'ZooKeeperMain'],
   ['java -jar /srv/orders.jar secret', 'orders.jar'],
   ['/srv/consumer secret', 'consumer'],

@@ -4,7 +4,7 @@ import { pidExists, processStart } from '#control/supervisor/process-identity.ts
 import { type ClientProcess, findOwners } from './find-owners.ts';
 import { portOf } from './linux-sockets.ts';
 
-/** The searches take at most this share of the time, after a first `burstMs`. */
+/** The searches take at most this share of a processor, after a first `burstMs`. */
 const timeShare = 0.04;
 const burstMs = 300;
 const likelyMax = 8;
@@ -12,12 +12,18 @@ const waitingMax = 20_000;
 
 export interface ClientProcesses {
   /** Resolves with null if the system does not tell. */
-  ownerOf(address: string): Promise<ClientProcess | null>;
+  ownerOf(address: string, isOpen: () => boolean): Promise<ClientProcess | null>;
   hasExited(pid: number): boolean;
 }
 
+interface Lookup {
+  readonly address: string;
+  isOpen(): boolean;
+  resolve(owner: ClientProcess | null): void;
+}
+
 export class ProcessLookup implements ClientProcesses {
-  #waiting: { readonly address: string; readonly resolve: (owner: ClientProcess | null) => void }[] = [];
+  #waiting: Lookup[] = [];
   #likely: readonly number[] = [];
   #isBusy = false;
   /** The time at which the searches so far will have been paid for. */
@@ -28,10 +34,10 @@ export class ProcessLookup implements ClientProcesses {
     this.#run = run;
   }
 
-  ownerOf(address: string): Promise<ClientProcess | null> {
+  ownerOf(address: string, isOpen: () => boolean): Promise<ClientProcess | null> {
     if (this.#waiting.length >= waitingMax) return Promise.resolve(null);
     return new Promise((resolve) => {
-      this.#waiting.push({ address, resolve });
+      this.#waiting.push({ address, isOpen, resolve });
       this.#schedule();
     });
   }
@@ -52,14 +58,20 @@ export class ProcessLookup implements ClientProcesses {
 
   async #search(): Promise<void> {
     const batch = this.#waiting.splice(0);
-    const startedAtMs = performance.now();
+    const open = batch.filter(({ isOpen }) => isOpen());
+    const [startedAtMs, usage] = [performance.now(), process.cpuUsage()];
     try {
+      if (open.length === 0) {
+        for (const { resolve } of batch) resolve(null);
+        return;
+      }
       const found = findOwners(
-        batch.map(({ address }) => address),
+        open.map(({ address }) => address),
         this.#likely,
       );
       // The search of Linux has ended by now, and the other systems have started a program.
-      const costMs = process.platform === 'linux' ? performance.now() - startedAtMs : 20;
+      const { user, system } = process.cpuUsage(usage);
+      const costMs = process.platform === 'linux' ? (user + system) / 1_000 : 20;
       this.#paidAtMs = Math.max(this.#paidAtMs, startedAtMs) + costMs / timeShare;
       const owners = await found;
       const pids = [...owners.values()].map(({ pid }) => pid);

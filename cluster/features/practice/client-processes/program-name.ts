@@ -21,6 +21,7 @@ function scriptName(args: readonly string[]): string | undefined {
   for (const [index, argument] of args.entries()) {
     if (['-c', '-e', '--eval', '-p'].includes(argument)) return undefined;
     if (argument === '-m') return args[index + 1];
+    if (['-r', '--require', '--import', '--loader'].includes(args[index - 1] ?? '')) continue;
     if (!argument.startsWith('-') && (index === 0 || script.test(argument))) return baseName(argument);
   }
   return undefined;

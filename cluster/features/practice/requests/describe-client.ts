@@ -1,10 +1,10 @@
 /** How a client is shown. A drill does not reveal which clients are its injected load. */
 
-import type { ClientReference } from '#api/clients/clients.ts';
+import type { ClientReference } from '#api/traffic/clients.ts';
 import { hexId } from '#base/ids.ts';
 import { accountMessages } from '#i18n/messages/account.en.ts';
 import { requestsMessages } from '#i18n/messages/requests.en.ts';
-import type { Client } from '../client-history/client-directory.ts';
+import type { Client } from '../client-history/observed-client.ts';
 
 export type DescribeClient = (client: Client) => ClientReference;
 

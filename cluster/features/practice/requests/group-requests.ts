@@ -1,12 +1,12 @@
 /** Counts the recorded requests in groups. */
 
-import type { GroupField, RequestGroup } from '#api/clients/requests.ts';
 import type { CommandInput, CommandOutput } from '#api/commands.ts';
 import type { ApiError } from '#api/errors.ts';
+import type { GroupField, RequestGroup } from '#api/traffic/requests.ts';
 import { isFailure } from '#base/request-kinds.ts';
 import { ok, type Result } from '#base/result.ts';
 import { addTally, patternKey, type Tally } from '#engine/observation/tallies.ts';
-import type { Client } from '../client-history/client-directory.ts';
+import type { Client } from '../client-history/observed-client.ts';
 import { tallyOfRow } from '../client-history/request-rows.ts';
 import { figuresOf } from './list-requests.ts';
 import { fitting } from './page-size.ts';

@@ -1,10 +1,10 @@
 /** Lists the clients with what they do and what they hold. */
 
-import type { ClientView } from '#api/clients/clients.ts';
 import type { CommandInput, CommandOutput } from '#api/commands.ts';
 import type { ApiError } from '#api/errors.ts';
+import type { ClientView } from '#api/traffic/clients.ts';
 import { ok, type Result } from '#base/result.ts';
-import type { Client } from '../client-history/client-directory.ts';
+import type { Client } from '../client-history/observed-client.ts';
 import { endText } from '../client-history/session-text.ts';
 import { fitting } from './page-size.ts';
 import { findClients, type RequestContext } from './request-filter.ts';

@@ -1,8 +1,8 @@
 /** Lists the watches that have fired, with the changes that their clients have missed since. */
 
-import type { FiredWatchView } from '#api/clients/clients.ts';
 import type { CommandInput, CommandOutput } from '#api/commands.ts';
 import type { ApiError } from '#api/errors.ts';
+import type { FiredWatchView } from '#api/traffic/clients.ts';
 import { ok, type Result } from '#base/result.ts';
 import { requestsMessages as messages } from '#i18n/messages/requests.en.ts';
 import type { ClientService } from '../client-history/client-service.ts';

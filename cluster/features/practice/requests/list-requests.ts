@@ -1,8 +1,8 @@
 /** Reads the record as a list of rows. */
 
-import type { RequestGap, RequestRow } from '#api/clients/requests.ts';
 import type { CommandInput, CommandOutput } from '#api/commands.ts';
 import type { ApiError } from '#api/errors.ts';
+import type { RequestGap, RequestRow } from '#api/traffic/requests.ts';
 import { ok, type Result } from '#base/result.ts';
 import type { Tally } from '#engine/observation/tallies.ts';
 import { isTally, type Row, tallyOfRow } from '../client-history/request-rows.ts';

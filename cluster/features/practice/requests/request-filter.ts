@@ -1,15 +1,15 @@
 /** Selects clients and requests. */
 
-import type { RequestFilter } from '#api/clients/requests.ts';
 import type { ApiError } from '#api/errors.ts';
+import type { RequestFilter } from '#api/traffic/requests.ts';
 import { parseId } from '#base/ids.ts';
 import { isWithin } from '#base/path.ts';
 import { generalize, mayBeWithin } from '#base/path-pattern.ts';
 import { isFailure } from '#base/request-kinds.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { requestsErrors } from '#i18n/messages/requests.en.ts';
-import type { Client } from '../client-history/client-directory.ts';
 import type { ClientService } from '../client-history/client-service.ts';
+import type { Client } from '../client-history/observed-client.ts';
 import { isTally, type Row } from '../client-history/request-rows.ts';
 import type { DescribeClient } from './describe-client.ts';
 

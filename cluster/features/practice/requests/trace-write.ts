@@ -1,8 +1,8 @@
 /** Follows one listed write through the members, and to the clients that it has notified. */
 
-import type { WriteTrace } from '#api/clients/requests.ts';
 import type { CommandInput } from '#api/commands.ts';
 import type { ApiError } from '#api/errors.ts';
+import type { WriteTrace } from '#api/traffic/requests.ts';
 import { isWriteOperation } from '#base/request-kinds.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { Exchange } from '#engine/observation/exchange.ts';

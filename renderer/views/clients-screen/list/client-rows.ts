@@ -1,6 +1,6 @@
 /** Arranges the clients of a local ensemble as rows: the present ones by process, and then those that have ended. */
 
-import type { ClientView, FiredWatchView } from '#api/clients/clients.ts';
+import type { ClientView, FiredWatchView } from '#api/traffic/clients.ts';
 import type { RatedSession } from '#api/tree/session-rates.ts';
 import { hexId } from '#base/ids.ts';
 import type { DisplayText } from '#i18n/message.ts';

@@ -2,7 +2,7 @@
 
 import { EyeOff } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { ClientView } from '#api/clients/clients.ts';
+import type { ClientView } from '#api/traffic/clients.ts';
 import { escapeControls } from '#base/command-text.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { LabelKey } from '#renderer/i18n/translate.ts';

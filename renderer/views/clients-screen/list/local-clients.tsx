@@ -1,7 +1,7 @@
 /** The clients of a local ensemble, and the sessions that Muster cannot see. */
 
 import { useMemo, useState } from 'react';
-import { clientsListedMax } from '#api/clients/clients.ts';
+import { clientsListedMax } from '#api/traffic/clients.ts';
 import { hexId } from '#base/ids.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { clientRoute } from '#renderer/store/clients-route.ts';

@@ -1,7 +1,7 @@
 /** The side panel of a client: its process, its fired watches and its session. */
 
 import { X } from 'lucide-react';
-import type { ClientView } from '#api/clients/clients.ts';
+import type { ClientView } from '#api/traffic/clients.ts';
 import { escapeControls } from '#base/command-text.ts';
 import { hexId, parseId } from '#base/ids.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';

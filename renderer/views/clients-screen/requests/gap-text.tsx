@@ -1,6 +1,6 @@
 /** A time in which requests may be missing from the record. */
 import { TriangleAlert } from 'lucide-react';
-import type { RequestGap } from '#api/clients/requests.ts';
+import type { RequestGap } from '#api/traffic/requests.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useFormats } from '../../shared/text/use-formats.ts';
 

@@ -1,6 +1,6 @@
 /** The requests in groups, the largest first. A group opens as the list of its rows. */
 
-import type { GroupField, RequestFilter, RequestGroup } from '#api/clients/requests.ts';
+import type { GroupField, RequestFilter, RequestGroup } from '#api/traffic/requests.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 import type { RequestsRoute } from '#renderer/store/clients-route.ts';

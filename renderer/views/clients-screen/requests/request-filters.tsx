@@ -1,7 +1,7 @@
 /** The filters and the grouping of the requests. They are kept in the route. */
 
 import { X } from 'lucide-react';
-import { type GroupField, groupFields } from '#api/clients/requests.ts';
+import { type GroupField, groupFields } from '#api/traffic/requests.ts';
 import { escapeControls } from '#base/command-text.ts';
 import { operationNames, resultName } from '#base/request-kinds.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';

@@ -1,7 +1,7 @@
 /** Combines the pages of the record, and places its gaps among its rows. */
 
-import type { RequestGap, RequestRow } from '#api/clients/requests.ts';
 import type { CommandOutput } from '#api/commands.ts';
+import type { RequestGap, RequestRow } from '#api/traffic/requests.ts';
 
 type Page = CommandOutput<'request.list'>;
 

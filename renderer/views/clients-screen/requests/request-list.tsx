@@ -1,7 +1,7 @@
 /** The live list of requests, the latest first. It stands still while it is scrolled down, or a row has been opened. */
 
 import { useCallback, useDeferredValue, useMemo, useState } from 'react';
-import type { RequestFilter } from '#api/clients/requests.ts';
+import type { RequestFilter } from '#api/traffic/requests.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { RequestsRoute } from '#renderer/store/clients-route.ts';
 import { Banner } from '#renderer/ui/banner.tsx';

@@ -1,7 +1,7 @@
 /** The table of requests and gaps. It renders only when its lines change, and not with each poll. */
 
 import { memo } from 'react';
-import type { RequestRow } from '#api/clients/requests.ts';
+import type { RequestRow } from '#api/traffic/requests.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { type Column, DataTable } from '#renderer/ui/data-table.tsx';
 import { Message } from '#renderer/ui/message.tsx';

@@ -1,7 +1,7 @@
 /** The record of requests as a list or in groups, beside the selected client and above the selected request. */
 
 import { useState } from 'react';
-import type { RequestFilter } from '#api/clients/requests.ts';
+import type { RequestFilter } from '#api/traffic/requests.ts';
 import { normalizeZnodePath } from '#renderer/format/znode-path.ts';
 import type { RequestsRoute } from '#renderer/store/clients-route.ts';
 import { entryRoutes } from '#renderer/store/route.ts';

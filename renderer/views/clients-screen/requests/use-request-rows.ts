@@ -1,8 +1,8 @@
 /** Polls the latest requests. A paused list can be extended by older ones. */
 
 import { useState } from 'react';
-import { type RequestFilter, requestRowsMax } from '#api/clients/requests.ts';
 import type { CommandOutput } from '#api/commands.ts';
+import { type RequestFilter, requestRowsMax } from '#api/traffic/requests.ts';
 import type { Failure } from '#renderer/store/failure.ts';
 import { usePolledQuery } from '../../shared/commands/use-polled-query.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';

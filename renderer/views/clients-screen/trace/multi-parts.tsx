@@ -1,5 +1,5 @@
 /** The operations of a `multi`. */
-import type { RequestRow } from '#api/clients/requests.ts';
+import type { RequestRow } from '#api/traffic/requests.ts';
 import { isWriteOperation } from '#base/request-kinds.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { OperationText, ResultText } from '../../shared/client-display/request-cells.tsx';

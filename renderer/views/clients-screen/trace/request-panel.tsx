@@ -2,7 +2,7 @@
 
 import { X } from 'lucide-react';
 import { lazy, Suspense, useState } from 'react';
-import type { RequestRow, WriteTrace } from '#api/clients/requests.ts';
+import type { RequestRow, WriteTrace } from '#api/traffic/requests.ts';
 import { escapeControls } from '#base/command-text.ts';
 import { hexId } from '#base/ids.ts';
 import { isWriteOperation } from '#base/request-kinds.ts';

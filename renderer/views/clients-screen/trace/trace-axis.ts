@@ -1,5 +1,5 @@
 /** The time axis of a trace. It starts when the request was read, and can be shorter than a millisecond. */
-import type { WriteTrace } from '#api/clients/requests.ts';
+import type { WriteTrace } from '#api/traffic/requests.ts';
 
 const stepsMax = 4;
 const lengthMinMs = 0.01;

@@ -1,7 +1,7 @@
 /** The stages of a write on a time axis: one row for the request, for each member and for each notified watcher. */
 
 import type { ReactNode } from 'react';
-import type { WriteTrace } from '#api/clients/requests.ts';
+import type { WriteTrace } from '#api/traffic/requests.ts';
 import { escapeControls } from '#base/command-text.ts';
 import { resultName } from '#base/request-kinds.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';

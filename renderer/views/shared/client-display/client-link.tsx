@@ -1,7 +1,7 @@
 /** The name of a client, as a link to its page on the Clients screen. */
 
 import { useMemo } from 'react';
-import type { ClientReference } from '#api/clients/clients.ts';
+import type { ClientReference } from '#api/traffic/clients.ts';
 import { type SessionView, sessionsListedMax } from '#api/tree/sessions.ts';
 import { escapeControls } from '#base/command-text.ts';
 import { hexId } from '#base/ids.ts';

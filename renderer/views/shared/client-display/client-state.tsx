@@ -1,6 +1,6 @@
 /** Badge for the state of a client of a local ensemble. An end is no fault, so it has no colour. */
 import { Plug, Unplug } from 'lucide-react';
-import type { ClientView } from '#api/clients/clients.ts';
+import type { ClientView } from '#api/traffic/clients.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Tag } from '#renderer/ui/tag.tsx';
 

@@ -1,5 +1,5 @@
 /** When a watch has fired, and what has followed. */
-import type { FiredWatchView } from '#api/clients/clients.ts';
+import type { FiredWatchView } from '#api/traffic/clients.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useFormats } from '../text/use-formats.ts';
 

@@ -1,5 +1,5 @@
 /** The places of a client in locks and elections, as one line. */
-import type { ClientView } from '#api/clients/clients.ts';
+import type { ClientView } from '#api/traffic/clients.ts';
 import { escapeControls } from '#base/command-text.ts';
 import type { useTranslate } from '#renderer/i18n/language-context.tsx';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { RequestGap, RequestRow } from '#api/clients/requests.ts';
 import { sampleRow } from '#api/testing/sample-requests.ts';
+import type { RequestGap, RequestRow } from '#api/traffic/requests.ts';
 import { compareRecord } from './compare-record.ts';
 
 const read = { operation: 'getData', watch: false, result: 'ok' } as const;

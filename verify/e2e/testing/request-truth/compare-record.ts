@@ -1,5 +1,5 @@
 /** Compares the packets of a client's connections with the rows and the gaps of Muster's record. */
-import type { RequestGap, RequestRow } from '#api/clients/requests.ts';
+import type { RequestGap, RequestRow } from '#api/traffic/requests.ts';
 import type { ReceivedPacket, SentRequest, WireRecord } from './wire-record.ts';
 
 /** The relay can read a packet of a killed member after Muster has noticed the exit. */

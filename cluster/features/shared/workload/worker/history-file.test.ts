@@ -1,21 +1,9 @@
 // @module-tag slow-file
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, it, vi } from 'vitest';
+import { afterAll, expect, it } from 'vitest';
 import { HistoryFile } from './history-file.ts';
-
-const volume = vi.hoisted(() => ({ freeBytes: Number.POSITIVE_INFINITY }));
-vi.mock('node:fs', async (original) => {
-  const fs = await original<typeof import('node:fs')>();
-  const writeSync = (descriptor: number, bytes: Buffer) => {
-    if (volume.freeBytes === 0) throw Object.assign(new Error('no space'), { code: 'ENOSPC' });
-    const written = fs.writeSync(descriptor, bytes, 0, Math.min(bytes.length, volume.freeBytes));
-    volume.freeBytes -= written;
-    return written;
-  };
-  return { ...fs, writeSync };
-});
 
 const folder = mkdtempSync(join(tmpdir(), 'muster-history-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -34,8 +22,12 @@ it('reads records back in order and reports when it is full', async () => {
 });
 
 it('keeps the records that a full volume refuses, also the rest of a line', async () => {
-  const history = new HistoryFile(join(folder, 'full.jsonl'));
-  volume.freeBytes = 30;
+  let isFull = false;
+  const history = new HistoryFile(join(folder, 'full.jsonl'), 1_000, (descriptor, bytes) => {
+    if (isFull) throw Object.assign(new Error('no space'), { code: 'ENOSPC' });
+    isFull = true;
+    return writeSync(descriptor, bytes, 0, 30);
+  });
   for (const type of ['invoke', 'ok'] as const)
     history.event({ process: 'web-1/1', f: 'getData', key: '/a', value: null, type });
   expect((await history.finish()).events.map(({ type }) => type)).toEqual(['invoke', 'ok']);

@@ -14,9 +14,13 @@ import { steadyWallMs } from './clock.ts';
 const historyBytesMax = 128 * 1024 * 1024;
 const flushIntervalMs = 200;
 
+/** Returns the number of bytes that it has written. */
+type Write = (descriptor: number, bytes: Buffer) => number;
+
 export class HistoryFile {
   readonly #file: string;
   readonly #bytesMax: number;
+  readonly #write: Write;
   readonly #descriptor: number;
   readonly #timer: NodeJS.Timeout;
   #lines: string[] = [];
@@ -26,7 +30,8 @@ export class HistoryFile {
   #events = 0;
 
   /** Overwrites any existing file. */
-  constructor(file: string, bytesMax = historyBytesMax) {
+  constructor(file: string, bytesMax = historyBytesMax, write: Write = writeSync) {
+    this.#write = write;
     this.#file = file;
     this.#bytesMax = bytesMax;
     this.#descriptor = openSync(file, 'w', 0o600);
@@ -78,7 +83,7 @@ export class HistoryFile {
     this.#lines = [];
     try {
       for (let first = unwritten[0]; first !== undefined; first = unwritten[0]) {
-        const rest = first.subarray(writeSync(this.#descriptor, first));
+        const rest = first.subarray(this.#write(this.#descriptor, first));
         unwritten.splice(0, 1, ...(rest.length > 0 ? [rest] : []));
       }
     } catch (error) {

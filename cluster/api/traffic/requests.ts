@@ -54,7 +54,7 @@ export type RequestRow = z.infer<typeof requestRow>;
 
 /** A time in which requests may be neither listed nor counted. `toMs` is null while it lasts. */
 export const requestGap = z.object({
-  kind: z.enum(['memberExited', 'memberSilent', 'unobserved']),
+  kind: z.enum(['memberExited', 'memberUnresponsive', 'unobserved']),
   member: z.number().nullable(),
   fromMs: z.number(),
   toMs: z.number().nullable(),
