@@ -18,9 +18,10 @@ const rowsPerSecondMax = 100;
 /** The connections that are active share this number. */
 const memberRowsPerSecond = 1_000;
 /** A quiet connection saves its allowance for this long. */
-const burstSeconds = 10;
+const burstSeconds = 3;
 const burstRowsMin = 5;
 const repeatedMax = 8;
+const repliesPerClockReadMax = 16;
 
 /** The frame starts at the field, and is cut at `end` if it is very large. */
 export interface Reply extends Field {
@@ -58,6 +59,8 @@ export class ConnectionRequests {
   #successRows = Number.POSITIVE_INFINITY;
   #failureRows = Number.POSITIVE_INFINITY;
   #replenishedAtMs = 0;
+  /** The last reading of the clock for a counted reply. */
+  readonly #clock = { nowMs: 0, receivedMs: -1, zxidCounter: 0, repliesLeft: 0 };
 
   constructor(recorder: RequestRecorder, origin: () => RequestOrigin) {
     this.#recorder = recorder;
@@ -71,13 +74,13 @@ export class ConnectionRequests {
 
   answered(request: PendingRequest, reply: Reply): void {
     this.#activate();
-    const nowMs = this.#recorder.monotonicMs();
     const opcode = int32At(request.bytes, request.start + 4);
     const rowsLeft = hasFailed(opcode, reply) ? this.#failureRows : this.#successRows;
     if (rowsLeft >= 1 || opcode === opcodes.multiRead) {
-      this.add(exchangeOf(request, reply, nowMs));
+      this.add(exchangeOf(request, reply, this.#recorder.monotonicMs()));
       return;
     }
+    const nowMs = this.#countedAtMs(request, reply);
     const errorCode = errorCodeOf(reply);
     for (const repeated of this.#repeated) {
       if (!repeated.matches(request, errorCode)) continue;
@@ -89,6 +92,20 @@ export class ConnectionRequests {
       this.#repeated.length < repeatedMax ? RepeatedRequest.of(request, exchange, errorCode) : null;
     if (repeated === null) this.add(exchange);
     else this.#repeated.push(repeated);
+  }
+
+  /** Requests that have arrived together, and are answered from one state of the tree, are answered together. */
+  #countedAtMs({ receivedMs }: PendingRequest, { bytes, at }: Reply): number {
+    const clock = this.#clock;
+    const zxidCounter = int32At(bytes, at + 8);
+    clock.repliesLeft -= 1;
+    if (clock.repliesLeft > 0 && clock.receivedMs === receivedMs && clock.zxidCounter === zxidCounter)
+      return clock.nowMs;
+    clock.nowMs = this.#recorder.monotonicMs();
+    clock.receivedMs = receivedMs;
+    clock.zxidCounter = zxidCounter;
+    clock.repliesLeft = repliesPerClockReadMax;
+    return clock.nowMs;
   }
 
   /** The connection has ended, and the client has no reply. */
