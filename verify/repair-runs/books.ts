@@ -60,10 +60,7 @@ export class Books {
         ...listed.flatMap((it) =>
           isSameWrite(it, sent(it.path)) ? [] : `${it.path} differs from what was sent`,
         ),
-        // A member can report an acknowledgement and exit before the client receives it.
-        ...listed.flatMap(({ path }) =>
-          missed.includes(path) || sent(path)?.kind === 'unanswered' ? [] : `${path} is not missed`,
-        ),
+        ...listed.flatMap(({ path }) => (missed.includes(path) ? [] : `${path} is not missed`)),
         ...missed.flatMap((path) =>
           isExact && !listed.some((it) => it.path === path) ? `${path} is not listed` : [],
         ),

@@ -16,6 +16,7 @@ import {
 } from '#engine/store/wire/connect-client.ts';
 import { opcodes, reservedXids } from '#engine/store/wire/opcodes.ts';
 import { decodeFrame } from '#engine/store/wire/packet.ts';
+import { DelayedWriteReply } from '#engine/store/wire/reply.ts';
 import { decodeRequest } from '#engine/store/wire/request.ts';
 import { readWatchEvent } from '#engine/store/wire/watch-event.ts';
 import { ClientLabel } from './client-label.ts';
@@ -176,7 +177,7 @@ export class ConnectionObserver {
   /** Returns the number of bytes that the client receives. It is less than the chunk only because of the gate. */
   toClient(bytes: Uint8Array): number {
     if (this.#bytesBeforeWithheld !== null) return 0;
-    if (this.#isFollowed) this.#replies.push(bytes);
+    if (this.#isFollowed) this.#replies.push(bytes instanceof DelayedWriteReply ? bytes.withOwnZxid : bytes);
     return this.#bytesBeforeWithheld ?? bytes.length;
   }
 

@@ -10,7 +10,7 @@ import type { ClientRequest } from '#engine/store/requests.ts';
 import { createStore } from '#engine/store/store.ts';
 import { encodeConnectResponse } from '#engine/store/wire/connect.ts';
 import { encodeConnectRequest, renewalTimeoutMs } from '#engine/store/wire/connect-client.ts';
-import { encodeReply } from '#engine/store/wire/reply.ts';
+import { DelayedWriteReply, encodeReply } from '#engine/store/wire/reply.ts';
 import { appendRequest } from '#engine/store/wire/request-client.ts';
 import { encodeWatchEvent } from '#engine/store/wire/watch-event.ts';
 import { connect } from './testing/observed-connection.ts';
@@ -178,6 +178,15 @@ it('reports an idle connection that has outlasted its slow handshake', () => {
   const before = state();
   clock.nowMs += 1_000;
   expect([before, state()?.openedAtMs]).toEqual([undefined, 1_600]);
+});
+
+it('records a write under its own zxid, although its reply has a later one', () => {
+  const { connection, traffic, send } = connect();
+  const reply = { xid: send(remove), zxid: zxid(9), response: { kind: 'deleted' } } as const;
+  const packet = DelayedWriteReply.encode(reply, zxid(5));
+  connection.toClient(packet);
+  const write = new WriteCursor(traffic.finish().writes);
+  expect([write.next(), write.zxid, [...packet]]).toEqual([true, 5, [...encodeReply(reply)]]);
 });
 
 it('survives any request that the server acknowledges', () => {

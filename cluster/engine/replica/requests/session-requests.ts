@@ -20,7 +20,7 @@ import type {
   WriteRequest,
 } from '#engine/store/requests.ts';
 import { reservedXids } from '#engine/store/wire/opcodes.ts';
-import { encodeReply, type ResponseBody } from '#engine/store/wire/reply.ts';
+import { DelayedWriteReply, encodeReply, type ResponseBody } from '#engine/store/wire/reply.ts';
 import { decodeRequest, type MalformedRequest } from '#engine/store/wire/request.ts';
 import { failures } from '#engine/store/write-context.ts';
 import type { ConnectionHost, SessionConnection } from './connection-host.ts';
@@ -279,6 +279,7 @@ export class SessionRequests {
   #reply(xid: number, response: ResponseBody, zxid: Zxid = this.#host.store.zxid): void {
     if (zxid > this.#lastSentZxid) this.#lastSentZxid = zxid;
     this.stats.lastZxid = this.#lastSentZxid;
-    this.#connection.send(encodeReply({ xid, zxid: this.#lastSentZxid, response }));
+    const reply = { xid, zxid: this.#lastSentZxid, response };
+    this.#connection.send(zxid < reply.zxid ? DelayedWriteReply.encode(reply, zxid) : encodeReply(reply));
   }
 }

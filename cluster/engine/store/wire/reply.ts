@@ -177,3 +177,17 @@ function writeErrorPart(writer: ByteWriter, errorCode: number): void {
   writeMultiHeader(writer, { opcode: opcodes.error, errorCode });
   writer.writeInt32(errorCode);
 }
+
+/** The reply to a write whose header has a later zxid than the write, because an earlier reply had that zxid. */
+export class DelayedWriteReply extends Uint8Array {
+  /** The same reply with the zxid of the write, for the record of the clients. */
+  withOwnZxid: Uint8Array = this;
+
+  static encode(reply: Reply, ownZxid: Reply['zxid']): DelayedWriteReply {
+    const bytes = encodeReply(reply);
+    const packet = new DelayedWriteReply(bytes.length);
+    packet.set(bytes);
+    packet.withOwnZxid = encodeReply({ ...reply, zxid: ownZxid });
+    return packet;
+  }
+}
