@@ -83,6 +83,16 @@ describe('the lanes of the members and the writes', () => {
     expect(scene.account?.summary.writesStopped.durationMs).toBe(600);
   });
 
+  it('end a stop with a write whose report is read after the end', () => {
+    const scene = healthy().run(1).set([down, electing, electing], 'noQuorum').event('memberKilled', 1);
+    scene
+      .wait(700)
+      .set([down, ledIn(3), following(2, 3)], 'degraded')
+      .event('leaderElected', 2, { term: 3 });
+    scene.write(write, { term: 3, member: 2, atMs: scene.nowMs - 200 }).wait(1);
+    expect(scene.lanes().writes).toMatch(/1000 stopped, 1500 acknowledged/);
+  });
+
   it('date a start by its launch', () => {
     const scene = healthy()
       .set([ledIn(2), following(1, 2), down], 'degraded')

@@ -165,25 +165,11 @@ export class LocalTimeline {
     const writes =
       state === 'available' && stalledSinceMs !== null
         ? ({ state: 'stopped', sinceMs: stalledSinceMs } as const)
-        : {
-            state: this.#isStarting ? null : state,
-            sinceMs: isWorse ? changedAtMs : this.#resumedAtMs(state, { term: view.term, atMs }),
-          };
+        : { state: this.#isStarting ? null : state, sinceMs: isWorse ? changedAtMs : atMs };
     const excluded = view.members.flatMap(({ id, membership }) => (membership === 'voter' ? [] : id));
     const voters = { count: view.health.total, excluded };
     this.lanes.observe({ atMs, members, voters, writes: known ?? writes });
     return writes;
-  }
-
-  /** A stop that the reports end now has ended with the first write of the term, if that has just been acknowledged. */
-  #resumedAtMs(
-    state: Availability,
-    { term, atMs }: { readonly term: number; readonly atMs: number },
-  ): number {
-    if (state !== 'available' || this.lanes.writes.latest !== 'stopped') return atMs;
-    const firstAtMs = this.electedAtMs(term, atMs);
-    const stop = this.lanes.writes.stops({ fromMs: atMs - 1, toMs: atMs }, atMs).at(-1);
-    return atMs - firstAtMs < stallMsMin && firstAtMs > (stop?.fromMs ?? atMs) ? firstAtMs : atMs;
   }
 
   /** The last leader is down or paused, and has no successor. The other members need not have noticed that. */

@@ -30,6 +30,7 @@ export class WriteLane {
   readonly #writesInStops = new RangeSet(rangesMax);
   /** The exact times of the latest acknowledgements, for a stop that is reported after they have arrived. */
   readonly #recentWrites: number[] = [];
+  #stoppedUntilMs = 0;
 
   /** The last reported state. */
   get latest(): Availability | undefined {
@@ -38,6 +39,7 @@ export class WriteLane {
 
   /** Reports the state from `atMs` on, which may be in the past. */
   set(atMs: number, state: Availability): void {
+    if (this.latest === 'stopped') this.#stoppedUntilMs = atMs;
     this.#reported.set(atMs, { state });
     if (state !== 'stopped') return;
     const first = this.#recentWrites.findLastIndex((writeMs) => writeMs < atMs) + 1;
@@ -46,7 +48,8 @@ export class WriteLane {
 
   acknowledge(atMs: number): void {
     this.#writeRuns.add({ fromMs: atMs, toMs: atMs + 1 }, normalPauseMs);
-    if (this.latest === 'stopped') this.#addWriteInStop(atMs);
+    // A busy supervisor can read an acknowledgement after it has seen the end of the stop.
+    if (this.latest === 'stopped' || atMs < this.#stoppedUntilMs) this.#addWriteInStop(atMs);
     if (this.#recentWrites.push(atMs) > recentWritesMax) this.#recentWrites.splice(0, recentWritesMax / 2);
   }
 
