@@ -9,6 +9,8 @@ import { eventKinds } from './events.ts';
 export const ensembleEvent = z.object({
   sequence: z.number(),
   atMs: z.number(),
+  /** When the views have shown it, if that is later than `atMs`. */
+  reportedAtMs: z.number().optional(),
   level: z.enum(['info', 'warn', 'error']),
   kind: z.enum(eventKinds),
   member: z.number().nullable(),

@@ -276,7 +276,8 @@ export class Member {
     const details = { requestedExit: child.requestedExit, pid: child.pid, exit, fatal: child.fatal };
     this.#setState(child.requestedExit === 'stop' ? { kind: 'stopped' } : crashedState(details));
     const event = exitEvent({ ...details, isExternal: child.isStoppedExternally });
-    this.#emit({ ...event, atMs: child.signalledAtMs ?? Date.now() });
+    const { signalledAtMs } = child;
+    this.#emit(signalledAtMs === null ? event : { ...event, atMs: signalledAtMs, reportedAtMs: Date.now() });
   }
 
   #failStart(reason: FatalReason): Result<never, ApiError> {

@@ -32,7 +32,7 @@ export function EventLine(props: { readonly event: EnsembleEvent; readonly aside
     <div className="flex h-6 min-w-0 items-center gap-2.5 whitespace-nowrap">
       {hasReplay ? (
         <a
-          href={routeHash({ screen: 'overview', member: null, at: event.atMs })}
+          href={routeHash({ screen: 'overview', member: null, at: event.reportedAtMs ?? event.atMs })}
           title={t('replay.see', { time: formats.time(event.atMs) })}
           className="rounded-sm font-mono text-xs text-ink-3 underline-offset-2 hover:text-ink hover:underline"
         >
