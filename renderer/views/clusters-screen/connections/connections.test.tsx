@@ -35,6 +35,7 @@ describe('remote ensemble', () => {
     expect(rail.getAllByRole('link').map((link) => link.textContent)).toEqual([
       'Overview',
       'Znodes',
+      'Clients',
       'Logs',
       'Metrics',
       'Clusters',
