@@ -17,6 +17,9 @@ export const siblingsPattern = (path: string): string => childPathOf(generalize(
 /** Takes two paths or patterns that `generalize` makes equal, and generalizes only the names in which they differ. */
 export function commonPattern(first: string, second: string): string {
   if (first === second) return first;
+  const nameAt = first.lastIndexOf('/') + 1;
+  const hasGeneralName = first.includes('*', nameAt) && !/\d/.test(first.slice(nameAt));
+  if (hasGeneralName && second.startsWith(first.slice(0, nameAt))) return first;
   const others = second.split('/');
   return first
     .split('/')

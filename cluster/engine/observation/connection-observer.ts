@@ -271,9 +271,9 @@ export class ConnectionObserver {
     }
     const opcode = int32At(bytes, start + 4);
     if (opcode === opcodes.ping) return;
-    const { receivedMs } = this.#record;
+    const { received } = this.#record;
     const size = frameSize(bytes, start, end);
-    const request = { arrival: this.#arrival, receivedMs, size, bytes, start, end, next: null };
+    const request = { arrival: this.#arrival, received, size, bytes, start, end, next: null };
     // The responses to these requests can overtake others.
     if (opcode === opcodes.auth || opcode === opcodes.sasl) {
       this.#record.loggingIn(request);

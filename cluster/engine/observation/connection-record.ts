@@ -13,13 +13,16 @@ const loginsMax = 1_000;
 
 export class ConnectionRecord {
   /** When the latest bytes of the client have arrived. */
-  receivedMs = 0;
+  received = { atMs: 0 };
   /** The highest zxid that the client has seen. */
   seenZxid = 0;
   readonly #requests: ConnectionRequests;
   readonly #monotonicMs: () => number;
   /** The connect request, until it has its response. */
   #handshake: Exchange | null = null;
+  /** The halves of the zxid of the latest reply. */
+  #epoch = -1;
+  #counter = -1;
   readonly #logins: PendingRequest[] = [];
 
   constructor(recorder: RequestRecorder, origin: () => RequestOrigin) {
@@ -28,12 +31,15 @@ export class ConnectionRecord {
   }
 
   arrived(): void {
-    this.receivedMs = this.#monotonicMs();
+    this.received = { atMs: this.#monotonicMs() };
   }
 
   connecting(frame: Uint8Array): void {
     const operation = resumedSessionId(frame) === null ? 'createSession' : 'reconnect';
-    this.#handshake = { ...eventExchange(operation, 'refused', this.receivedMs), requestBytes: frame.length };
+    this.#handshake = {
+      ...eventExchange(operation, 'refused', this.received.atMs),
+      requestBytes: frame.length,
+    };
     // The zxid follows the version of the protocol.
     this.seenZxid = zxidAt(frame, 4);
   }
@@ -49,18 +55,24 @@ export class ConnectionRecord {
   }
 
   answered(request: PendingRequest, reply: Reply): void {
-    const zxid = zxidAt(reply.bytes, reply.at + 4);
+    const epoch = int32At(reply.bytes, reply.at + 4);
+    const counter = int32At(reply.bytes, reply.at + 8);
+    const isNewState = counter !== this.#counter || epoch !== this.#epoch;
     // Restored watches can still fire for changes that the reply to `setWatches` includes.
-    if (zxid > this.seenZxid && int32At(reply.bytes, reply.at) !== reservedXids.setWatches)
-      this.seenZxid = zxid;
-    this.#requests.answered(request, reply);
+    if (isNewState && int32At(reply.bytes, reply.at) !== reservedXids.setWatches) {
+      this.#epoch = epoch;
+      this.#counter = counter;
+      this.seenZxid = Math.max(this.seenZxid, zxidAt(reply.bytes, reply.at + 4));
+    }
+    this.#requests.answered(request, reply, isNewState);
   }
 
   /** The reply to a ping or a login. */
   answeredOutOfOrder(xid: number, reply: Reply): void {
     if (xid === reservedXids.ping) this.#requests.pinged();
     const index = this.#logins.findIndex(({ bytes, start }) => int32At(bytes, start) === xid);
-    for (const login of index < 0 ? [] : this.#logins.splice(index, 1)) this.#requests.answered(login, reply);
+    for (const login of index < 0 ? [] : this.#logins.splice(index, 1))
+      this.#requests.answered(login, reply, true);
   }
 
   notified({ kind, path }: WatchEvent, reply: Reply): void {

@@ -5,8 +5,8 @@ import { type ConnectionReport, notableWaitMs, type WaitStart } from './traffic-
 /** The packet is `bytes[start..end)`, in the chunk in which it arrived. */
 export interface PendingRequest {
   readonly arrival: WaitStart;
-  /** When it was read, on the machine's monotonic clock. */
-  readonly receivedMs: number;
+  /** When it was read, on the machine's monotonic clock. The requests of one chunk share the object. */
+  readonly received: { readonly atMs: number };
   /** Its length, which exceeds that of the packet if it is very large. */
   readonly size: number;
   readonly bytes: Uint8Array;

@@ -23,7 +23,15 @@ const withFlag: readonly number[] = [
 ];
 const withoutFlag: readonly number[] = [opcodes.setData, opcodes.delete, opcodes.sync];
 
-const isDigit = (byte: number | undefined): boolean => byte !== undefined && byte >= 0x30 && byte <= 0x39;
+const isDigit = (byte: number): boolean => byte >= 0x30 && byte <= 0x39;
+
+/** Matching requests that have arrived together and were answered together. */
+export interface RequestRun extends Pick<PendingRequest, 'received'> {
+  readonly answeredMs: number;
+  count: number;
+  requestBytes: number;
+  replyBytes: number;
+}
 
 export class RepeatedRequest {
   readonly #tally: Tally;
@@ -70,37 +78,38 @@ export class RepeatedRequest {
     const own = this.#path;
     const pathEnd = start + pathOffset + int32At(bytes, start + 8);
     let at = start + pathOffset;
-    let index = 0;
-    while (index < own.length && at < pathEnd && own[index] === bytes[at]) {
-      index += 1;
-      at += 1;
-    }
-    if (index === own.length && at === pathEnd) return true;
-    const differsAt = index;
-    // The comparison continues at the start of the number.
-    for (; isDigit(own[index - 1]); at -= 1) index -= 1;
-    while (index < own.length && at < pathEnd) {
-      if (isDigit(own[index]) && isDigit(bytes[at])) {
-        while (isDigit(own[index])) index += 1;
-        while (at < pathEnd && isDigit(bytes[at])) at += 1;
-      } else if (own[index] === bytes[at]) {
+    let differsAt = -1;
+    for (let index = 0; index < own.length; ) {
+      const byte = own[index] ?? 0;
+      if (at >= pathEnd) return false;
+      if (!isDigit(byte)) {
+        if (bytes[at] !== byte) return false;
         index += 1;
         at += 1;
-      } else return false;
+        continue;
+      }
+      const numberAt = index;
+      const otherAt = at;
+      let isEqual = true;
+      for (; at < pathEnd && isDigit(bytes[at] ?? 0); at += 1)
+        isEqual &&= numberAt + at - otherAt < own.length && own[numberAt + at - otherAt] === bytes[at];
+      while (index < own.length && isDigit(own[index] ?? 0)) index += 1;
+      if (at === otherAt) return false;
+      if (differsAt < 0 && (!isEqual || index - numberAt !== at - otherAt)) differsAt = numberAt;
     }
-    if (index < own.length || at < pathEnd) return false;
-    if (this.#differsAt < 0 || differsAt < this.#differsAt) this.#differsAt = differsAt;
+    if (at < pathEnd) return false;
+    if (differsAt >= 0 && (this.#differsAt < 0 || differsAt < this.#differsAt)) this.#differsAt = differsAt;
     return true;
   }
 
-  count({ receivedMs, size }: PendingRequest, nowMs: number, replyBytes: number): void {
+  count({ received, answeredMs, count, requestBytes, replyBytes }: RequestRun): void {
     const tally = this.#tally;
-    const durationMs = nowMs - receivedMs;
-    tally.count += 1;
-    tally.untilMs = receivedMs;
-    tally.durationMs += durationMs;
+    const durationMs = answeredMs - received.atMs;
+    tally.count += count;
+    tally.untilMs = received.atMs;
+    tally.durationMs += count * durationMs;
     if (durationMs > tally.durationMaxMs) tally.durationMaxMs = durationMs;
-    tally.requestBytes += size;
+    tally.requestBytes += requestBytes;
     tally.replyBytes += replyBytes;
   }
 }

@@ -9,7 +9,7 @@ import { opcodes } from '#engine/store/wire/opcodes.ts';
 import { decodeRequest } from '#engine/store/wire/request.ts';
 import { describeExchange, type Exchange, errorCodeOf, hasFailed, shortened, zxidAt } from './exchange.ts';
 import type { PendingRequest } from './pending-requests.ts';
-import { RepeatedRequest } from './repeated-request.ts';
+import { RepeatedRequest, type RequestRun } from './repeated-request.ts';
 import { Tallies, tallyOf } from './tallies.ts';
 import type { RequestOrigin, RequestReport } from './traffic-report.ts';
 import type { Field } from './write-records.ts';
@@ -21,7 +21,13 @@ const memberRowsPerSecond = 1_000;
 const burstSeconds = 3;
 const burstRowsMin = 5;
 const repeatedMax = 8;
-const repliesPerClockReadMax = 16;
+const runLengthMax = 32;
+/** A connection with more counted requests in one report gets this share of its rows for successes. */
+const saturation = { requests: 200, share: 0.1 };
+
+interface Run extends RequestRun {
+  readonly repeated: RepeatedRequest;
+}
 
 /** The frame starts at the field, and is cut at `end` if it is very large. */
 export interface Reply extends Field {
@@ -59,8 +65,10 @@ export class ConnectionRequests {
   #successRows = Number.POSITIVE_INFINITY;
   #failureRows = Number.POSITIVE_INFINITY;
   #replenishedAtMs = 0;
-  /** The last reading of the clock for a counted reply. */
-  readonly #clock = { nowMs: 0, receivedMs: -1, zxidCounter: 0, repliesLeft: 0 };
+  /** The last report has counted so many requests that further rows would only be a sample. */
+  #isSaturated = false;
+  /** The run of counted replies that share a reading of the clock. */
+  #run: Run | null = null;
 
   constructor(recorder: RequestRecorder, origin: () => RequestOrigin) {
     this.#recorder = recorder;
@@ -72,19 +80,41 @@ export class ConnectionRequests {
     this.#pings += 1;
   }
 
-  answered(request: PendingRequest, reply: Reply): void {
+  /** `isNewState` means that the zxid of the reply differs from that of the one before. */
+  answered(request: PendingRequest, reply: Reply, isNewState: boolean): void {
+    const errorCode = errorCodeOf(reply);
+    const run = this.#run;
+    // Requests that have arrived together, and are answered from one state of the tree, are answered together.
+    const continues =
+      run !== null && !isNewState && run.received === request.received && run.count < runLengthMax;
+    if (continues && run.repeated.matches(request, errorCode)) {
+      run.count += 1;
+      run.requestBytes += request.size;
+      run.replyBytes += reply.size;
+    } else this.#answeredAlone(request, reply, errorCode);
+  }
+
+  #answeredAlone(request: PendingRequest, reply: Reply, errorCode: number): void {
+    this.#endRun();
     this.#activate();
+    const nowMs = this.#recorder.monotonicMs();
     const opcode = int32At(request.bytes, request.start + 4);
     const rowsLeft = hasFailed(opcode, reply) ? this.#failureRows : this.#successRows;
     if (rowsLeft >= 1 || opcode === opcodes.multiRead) {
-      this.add(exchangeOf(request, reply, this.#recorder.monotonicMs()));
+      this.add(exchangeOf(request, reply, nowMs));
       return;
     }
-    const nowMs = this.#countedAtMs(request, reply);
-    const errorCode = errorCodeOf(reply);
     for (const repeated of this.#repeated) {
       if (!repeated.matches(request, errorCode)) continue;
-      repeated.count(request, nowMs, reply.size);
+      const { received, size } = request;
+      this.#run = {
+        repeated,
+        received,
+        answeredMs: nowMs,
+        count: 1,
+        requestBytes: size,
+        replyBytes: reply.size,
+      };
       return;
     }
     const exchange = exchangeOf(request, reply, nowMs);
@@ -94,18 +124,9 @@ export class ConnectionRequests {
     else this.#repeated.push(repeated);
   }
 
-  /** Requests that have arrived together, and are answered from one state of the tree, are answered together. */
-  #countedAtMs({ receivedMs }: PendingRequest, { bytes, at }: Reply): number {
-    const clock = this.#clock;
-    const zxidCounter = int32At(bytes, at + 8);
-    clock.repliesLeft -= 1;
-    if (clock.repliesLeft > 0 && clock.receivedMs === receivedMs && clock.zxidCounter === zxidCounter)
-      return clock.nowMs;
-    clock.nowMs = this.#recorder.monotonicMs();
-    clock.receivedMs = receivedMs;
-    clock.zxidCounter = zxidCounter;
-    clock.repliesLeft = repliesPerClockReadMax;
-    return clock.nowMs;
+  #endRun(): void {
+    this.#run?.repeated.count(this.#run);
+    this.#run = null;
   }
 
   /** The connection has ended, and the client has no reply. */
@@ -131,12 +152,14 @@ export class ConnectionRequests {
   }
 
   take(): RequestReport {
+    this.#endRun();
     const report = {
       ...this.#origin(),
       listed: this.#listed,
       counted: [...this.#repeated.map(({ tally }) => tally), ...(this.#counted?.all ?? [])],
       pings: this.#pings,
     };
+    this.#isSaturated = report.counted.reduce((sum, { count }) => sum + count, 0) > saturation.requests;
     this.#isActive = false;
     this.#listed = [];
     this.#counted = null;
@@ -156,7 +179,10 @@ export class ConnectionRequests {
       burstRowsMin,
       burstSeconds * Math.min(rowsPerSecond, memberRowsPerSecond / active.size),
     );
-    this.#successRows = Math.min(rowsMax, this.#successRows + earned);
+    this.#successRows = Math.min(
+      rowsMax,
+      this.#successRows + earned * (this.#isSaturated ? saturation.share : 1),
+    );
     this.#failureRows = Math.min(rowsMax, this.#failureRows + earned);
     this.#replenishedAtMs = nowMs;
   }
@@ -170,7 +196,7 @@ const lifecycle: ReadonlySet<Exchange['operation']> = new Set([
 ]);
 
 function exchangeOf(request: PendingRequest, reply: Reply | null, nowMs: number): Exchange {
-  const { bytes, start, end, receivedMs, size } = request;
+  const { bytes, start, end, received, size } = request;
   const decoded = decodeRequest(bytes.subarray(start, end));
   const zxid = reply === null ? 0 : zxidAt(reply.bytes, reply.at + 4);
   return {
@@ -178,8 +204,8 @@ function exchangeOf(request: PendingRequest, reply: Reply | null, nowMs: number)
       decoded.ok ? decoded.value.request : { kind: 'unsupported', opcode: int32At(bytes, start + 4) },
       reply?.bytes.subarray(reply.at, reply.end) ?? null,
     ),
-    atMs: receivedMs,
-    durationMs: nowMs - receivedMs,
+    atMs: received.atMs,
+    durationMs: nowMs - received.atMs,
     requestBytes: size,
     replyBytes: reply?.size ?? 0,
     xid: int32At(bytes, start),
