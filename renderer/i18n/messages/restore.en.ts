@@ -20,7 +20,7 @@ export const en = {
   'restore.change.changed': { one: '{count} change', other: '{count} changes' },
   'restore.change.created': { one: '{count} znode created', other: '{count} znodes created' },
   'restore.change.replaced': { one: 'Entire tree replaced', other: 'Entire tree replaced' },
-  'restore.bySession': 'by session {session}',
+  'restore.byClient': 'by {client}',
   'restore.preview': '2. Preview the restore',
   'restore.chooseFirst': 'Select a restore point first',
   'restore.chooseFirstHelp': 'Nothing changes until you confirm the preview.',

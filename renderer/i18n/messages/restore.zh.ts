@@ -22,7 +22,7 @@ export const zh = {
   'restore.change.changed': { one: '{count} 次修改', other: '{count} 次修改' },
   'restore.change.created': { one: '创建了 {count} 个 Znode', other: '创建了 {count} 个 Znode' },
   'restore.change.replaced': { one: '整棵树被替换', other: '整棵树被替换' },
-  'restore.bySession': '会话 {session}',
+  'restore.byClient': '来自 {client}',
   'restore.preview': '2. 预览还原结果',
   'restore.chooseFirst': '请先选择恢复点',
   'restore.chooseFirstHelp': '确认预览之前不会做任何修改。',

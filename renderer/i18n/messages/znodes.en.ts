@@ -145,8 +145,8 @@ export const en = {
   'delete.size': 'Data',
   'delete.ephemerals': 'Ephemeral',
   'delete.ephemeralsOf': {
-    one: '{count}, in use by a running client (session {sessions})',
-    other: '{count}, in use by running clients (sessions {sessions})',
+    one: '{count}, in use by a running client ({sessions})',
+    other: '{count}, in use by running clients ({sessions})',
   },
   'delete.protected': 'Protected',
   'delete.protectedCount': {

@@ -139,7 +139,7 @@ export const zh = {
   'delete.reservedKept': '保留：系统节点',
   'delete.size': '数据',
   'delete.ephemerals': '临时节点',
-  'delete.ephemeralsOf': '{count} 个，正被客户端使用（会话 {sessions}）',
+  'delete.ephemeralsOf': '{count} 个，正被客户端使用（{sessions}）',
   'delete.protected': '受保护',
   'delete.protectedCount': '{count} 个 Znode 的 ACL 限制了删除。',
   'delete.withBackup': '删除前先备份',

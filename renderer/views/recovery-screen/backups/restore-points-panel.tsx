@@ -5,8 +5,7 @@ import { useState } from 'react';
 import type { PastOperation } from '#api/history/past-operations.ts';
 import type { BackupList } from '#api/recovery/backups.ts';
 import { escapeControls } from '#base/command-text.ts';
-import { hexId } from '#base/ids.ts';
-import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { RestoreRouteTarget } from '#renderer/store/route.ts';
 import { Button } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
@@ -15,6 +14,7 @@ import { Message } from '#renderer/ui/message.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
 import { Segmented } from '#renderer/ui/segmented.tsx';
+import { useClientName } from '../../shared/client-display/client-link.tsx';
 import { useOperations } from '../../shared/context/operations-context.tsx';
 import { FailureText } from '../../shared/text/failure-text.tsx';
 import { useAge } from '../../shared/text/use-age.ts';
@@ -204,11 +204,17 @@ function PastChangeRow(props: {
           <span className="block text-xs text-ink-2">{t(label, { count: change.znodes })}</span>
           <span className="block text-xs text-ink-3">
             {clock(change.first.atMs)}
-            {change.session !== null && ` · ${t('restore.bySession', { session: hexId(change.session) })}`}
+            {change.session !== null && <Author session={change.session} />}
           </span>
         </span>
         <span className="text-xs whitespace-nowrap text-ink-3">{ageOf(change.last.atMs)}</span>
       </button>
     </li>
   );
+}
+
+function Author({ session }: { readonly session: string }) {
+  const t = useTranslate();
+  const client = escapeControls(useLocalize()(useClientName(session)));
+  return <>{` · ${t('restore.byClient', { client })}`}</>;
 }

@@ -67,25 +67,33 @@ export function useSessionsById(ids: readonly string[]) {
 }
 
 /** Names the client of a session. The record of requests also knows those whose session has ended. */
-export function SessionClientLink(props: {
-  readonly id: string;
-  readonly session?: SessionView | undefined;
-}) {
+export function useClientName(id: string, session?: SessionView): DisplayText {
   const t = useTranslate();
-  const { id, session } = props;
   const isEnabled = useCan('requests') && session?.owner === undefined;
   const { query } = useQuery(
     'client.list',
     { client: hexId(id), count: 1 },
     { everyMs: refreshMs, isEnabled },
   );
-  const address = session?.client.kind === 'connected' ? session.client.address : undefined;
-  const name =
-    (session?.owner ?? query.last?.value.clients[0])?.name ??
-    (session?.isOwn ? t('sessions.own') : (session?.name ?? address ?? hexId(id)));
   return (
-    <ClientLink client={{ session: id, name }} detail={[address, hexId(id)].filter(Boolean).join(' · ')} />
+    (session?.owner ?? query.last?.value.clients[0])?.name ??
+    (session?.isOwn ? t('sessions.own') : (session?.name ?? addressOf(session) ?? hexId(id)))
   );
+}
+
+const addressOf = (session: SessionView | undefined) =>
+  session?.client.kind === 'connected' ? session.client.address : undefined;
+
+export function SessionClientLink({
+  id,
+  session,
+}: {
+  readonly id: string;
+  readonly session?: SessionView | undefined;
+}) {
+  const name = useClientName(id, session);
+  const detail = [addressOf(session), hexId(id)].filter(Boolean).join(' · ');
+  return <ClientLink client={{ session: id, name }} detail={detail} />;
 }
 
 /** Names the client that owns an ephemeral znode. */

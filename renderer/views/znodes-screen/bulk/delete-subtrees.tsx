@@ -5,7 +5,7 @@ import { notSavedCount, type SubtreeScan } from '#api/tree/tree-operations.ts';
 import { escapeControls } from '#base/command-text.ts';
 import { hexId } from '#base/ids.ts';
 import { parentPath } from '#base/path.ts';
-import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { selectPath } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
@@ -14,6 +14,7 @@ import { ConfirmPhrase } from '#renderer/ui/confirm-phrase.tsx';
 import { type Fact, FactList } from '#renderer/ui/fact-list.tsx';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
 import { useCan } from '../../shared/capabilities/use-can.ts';
+import { useSessionsById } from '../../shared/client-display/client-link.tsx';
 import { CommandResultView } from '../../shared/commands/command-result-view.tsx';
 import { useCommand } from '../../shared/commands/use-command.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
@@ -126,11 +127,15 @@ function Summary({ scan }: { readonly scan: SubtreeScan }) {
   const t = useTranslate();
   const { bytes } = useFormats();
   const { ephemerals, guarded, owners, ownersTotal } = scan;
+  const localize = useLocalize();
+  const known = useSessionsById(owners.map(({ session }) => session)).sessions;
   const facts: Fact[] = [{ name: t('delete.size'), value: bytes(scan.dataBytes) }];
   if (ephemerals > 0) {
-    const sessionIds = owners.map(({ session }) => hexId(session)).join(', ');
+    const names = owners
+      .map(({ session }) => escapeControls(localize(known.get(session)?.name ?? hexId(session))))
+      .join(', ');
     const more = ownersTotal - owners.length;
-    const sessions = more > 0 ? `${sessionIds} +${more}` : sessionIds;
+    const sessions = more > 0 ? `${names} +${more}` : names;
     facts.push({
       name: t('delete.ephemerals'),
       value: t('delete.ephemeralsOf', { count: ephemerals, sessions }),
