@@ -46,6 +46,8 @@ export interface TracedRequest {
   readonly checksum: number;
   /** The error in the header of the reply. */
   readonly error?: ZkError;
+  /** The result of the operation at which a `multi` has failed. */
+  readonly partResult?: string;
   /** The number of equal requests that the session has sent before it got this reply. It is absent if there is none. */
   readonly overlaps?: number;
 }
@@ -68,6 +70,7 @@ export function traceRequest(requestFrame: Uint8Array, reply: Uint8Array): Trace
     outcome,
     checksum: isSequential ? crc32c(request.data ?? new Uint8Array()) : 0,
     ...(code !== 0 && { error: errorOfCode(code) }),
+    ...(code === 0 && outcome === 'refused' && { partResult: description.result }),
   };
 }
 

@@ -335,7 +335,13 @@ export class RunRecord {
   addRequest(request: TracedRequest, session: Pick<SessionState, 'id' | 'isTested'>, atMs: number): void {
     const { kind, path, outcome, error } = request;
     const result = outcome === 'lost' ? outcome : (error ?? (outcome === 'answered' ? 'ok' : 'failed'));
-    addEvent(this.history, { atMs, session: session.id, request: kind, path, result });
+    addEvent(this.history, {
+      atMs,
+      session: session.id,
+      request: kind,
+      path,
+      result: request.partResult ?? result,
+    });
     const siblings = siblingsKey(kind, path);
     // A missing znode is one of the two answers to `exists`, and not an error.
     if (
