@@ -380,6 +380,7 @@ export class AccountService {
     return new Effects(this.#source, {
       all: () => this.#failures,
       open: () => this.open,
+      timeline: () => this.lanes.local,
       addCause: (cause) => this.#record(cause),
     });
   }

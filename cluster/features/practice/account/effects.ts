@@ -18,6 +18,7 @@ import type { MissingItem } from '../client-history/missing-items.ts';
 import type { ObservedSession } from '../client-history/observed-client.ts';
 import type { Interruption } from '../client-history/session-history.ts';
 import { reportAgeMaxMs } from '../health/context.ts';
+import type { LocalTimeline } from '../timeline/local-timeline.ts';
 import type { AccountSource } from './account-source.ts';
 import { type Cause, expiryCause, processCause } from './causes.ts';
 import type { Wait } from './client-impact.ts';
@@ -27,6 +28,7 @@ import type { Failure } from './failure.ts';
 import { LossCheck } from './loss-check.ts';
 import { repairText, verdictText } from './repair-text.ts';
 import { closeStoppedApplications } from './stopped-applications.ts';
+import { wasUndisturbed } from './undisturbed.ts';
 
 /** A member that shuts down disconnects its clients up to this long before its exit is reported. */
 const earlyDisconnectMs = 1_500;
@@ -37,6 +39,7 @@ const unassignedMax = 10_000;
 interface FailureList {
   all(): readonly Failure[];
   open(): Failure | null;
+  timeline(): LocalTimeline;
   /** Adds the cause to the open failure, or begins one. */
   addCause(cause: Cause): Failure;
 }
@@ -69,10 +72,8 @@ export class Effects {
     this.clients = new ClientService(source, {
       interrupted: (interruption) => this.#addInterruption(interruption),
       expired: (sessions) => this.#addExpiries(sessions),
-      wasFailing: (atMs) =>
-        failures
-          .all()
-          .some((it) => atMs >= it.atMs - earlyDisconnectMs && atMs <= (it.endedAtMs ?? atMs) + setUpMs),
+      wasUndisturbed: (moment) =>
+        wasUndisturbed(moment, { failures: failures.all(), timeline: failures.timeline() }),
       outstanding: (item) => this.#addOutstanding(item),
       removed: (item, hasReturned) => {
         for (const { recovery } of failures.all()) recovery.remove(item, hasReturned);

@@ -26,8 +26,8 @@ const checkPeriodMs = 400;
 interface ClientListener extends RecoveryListener {
   interrupted(interruption: Interruption): void;
   expired(sessions: readonly ObservedSession[]): void;
-  /** Whether a failure was in progress at that time, or had just ended. */
-  wasFailing(atMs: number): boolean;
+  /** Whether no failure affected the clients of the member at that time. */
+  wasUndisturbed(moment: { readonly member: number; readonly atMs: number }): boolean;
 }
 
 export const isListed = ({ role }: ObservedSession): boolean => role !== 'console';
@@ -68,10 +68,12 @@ export class ClientService {
     );
     this.sessions = new SessionHistory({
       directory: this.directory,
-      hasQuit: ({ client, connection: { closedAtMs }, cutAtMs }) => {
+      hasQuit: ({ client, member, connection: { closedAtMs }, cutAtMs }) => {
         const { process } = client.current;
         if (process === null || closedAtMs === null || cutAtMs !== null) return false;
-        return !listener.wasFailing(closedAtMs) && source.processes.hasExited(process.pid);
+        return (
+          source.processes.hasExited(process.pid) && listener.wasUndisturbed({ member, atMs: closedAtMs })
+        );
       },
       ended: (session, deleted) => {
         this.requests.sessionEnded(session);

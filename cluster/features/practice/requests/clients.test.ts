@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { watchBits } from '#engine/observation/watched-paths.ts';
+import { down, ledIn } from '../account/testing/scene.ts';
 import { RequestScene } from './testing/request-scene.ts';
 
 const register = (scene: RequestScene, session: number, path: string) =>
@@ -54,6 +55,21 @@ describe('the identity of a client', () => {
 });
 
 describe('a program that has exited', () => {
+  it.each([
+    [1, 1],
+    [5, 0],
+  ])('%d s after the crash of another member has lost %d sessions', async (seconds, lost) => {
+    const scene = new RequestScene();
+    await scene.open(1, 50);
+    register(scene, 1, '/registry/a').exitedPids.push(50);
+    scene
+      .set([ledIn(2), { report: { leader: 1, term: 2 } }, down], 'degraded')
+      .event('memberKilled', 3)
+      .run(seconds);
+    await scene.report(1, { closedAtMs: scene.nowMs }).run(3).expire([1]);
+    expect(scene.account?.summary.sessionsLost).toBe(lost);
+  });
+
   it.each([
     { hasExited: true, isFailing: false, failures: 0 },
     { hasExited: false, isFailing: false, failures: 1 },
