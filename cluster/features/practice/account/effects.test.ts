@@ -22,12 +22,14 @@ const writesUpTo = (count: number) =>
 
 describe('the account of the clients', () => {
   it.each([
-    [800, 2],
-    [2_500, 1],
-  ])('counts a connection that is lost %d ms after a late return as %d reconnections', async (ms, count) => {
+    { lateMs: 0, ms: 800, count: 2 },
+    { lateMs: 0, ms: 2_500, count: 1 },
+    { lateMs: 3_000, ms: 300, count: 2 },
+  ])('counts $count reconnections for a return $lateMs ms late that lasts $ms ms', async (row) => {
+    const { lateMs, ms, count } = row;
     const scene = new Scene().client(1, 1).killLeader();
     await restartLeader(scene);
-    const openedAtMs = scene.account?.endedAtMs ?? 0;
+    const openedAtMs = (scene.account?.endedAtMs ?? 0) + lateMs;
     const second = { address: 'second', openedAtMs };
     scene.client(1, 2, second).client(1, 2, { ...second, closedAtMs: openedAtMs + ms });
     scene.client(1, 2, { address: 'third', openedAtMs: openedAtMs + ms + 100 });

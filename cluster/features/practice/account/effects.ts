@@ -60,6 +60,8 @@ export class Effects {
   readonly #deletions: Deletions;
   /** The latest interruptions outside a failure. The next cause may explain them. */
   #unassigned: Interruption[] = [];
+  /** When each session has last returned from a failure. That can be long after the failure's end. */
+  readonly #returnedAtMs = new WeakMap<ObservedSession, number>();
   /** The ZooKeeper servers that served when their logs were last read, with their epochs. */
   #synchronized = '';
   /** The running reads of the servers' logs. They can be slow, so a failure may end before them. */
@@ -278,7 +280,10 @@ export class Effects {
   }
 
   #addInterruption(interruption: Interruption): void {
-    const failure = this.#failureOf(interruption) ?? this.#failureOfReturn(interruption);
+    const during = this.#failureOf(interruption);
+    const failure = during ?? this.#failureOfReturn(interruption);
+    if (during !== null && interruption.move !== null)
+      this.#returnedAtMs.set(interruption.session, interruption.toMs);
     if (failure !== null) failure.clients.add(interruption);
     else if (this.#unassigned.push(interruption) > unassignedMax)
       this.#unassigned.splice(0, unassignedMax / 2);
@@ -289,7 +294,9 @@ export class Effects {
     const latest = this.#failures.all().at(-1);
     const { openedAtMs } = session.connection;
     if (latest === undefined || move === null || fromMs - openedAtMs > setUpMs) return null;
-    return openedAtMs > latest.atMs && openedAtMs < (latest.endedAtMs ?? 0) + setUpMs ? latest : null;
+    const isReturn =
+      openedAtMs === this.#returnedAtMs.get(session) || openedAtMs < (latest.endedAtMs ?? 0) + setUpMs;
+    return isReturn && openedAtMs > latest.atMs ? latest : null;
   }
 
   #addExpiries(sessions: readonly ObservedSession[]): void {
