@@ -1,13 +1,13 @@
 /** `explain`: prints what a failure of the local ensemble did to the service, the data and the clients. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { ClientGroup, DataChange, FailureAccount, FailureSummary } from '#api/history/accounts.ts';
+import type { DataChange, FailureAccount, FailureSummary } from '#api/history/accounts.ts';
 import type { AccountOpening, Lanes } from '#api/history/timeline.ts';
 import { durationText } from '#base/duration-text.ts';
-import { hexId } from '#base/ids.ts';
 import { ok } from '#base/result.ts';
 import { clockTime, timestampText } from '#base/timestamp.ts';
 import { accountMessages } from '#i18n/messages/account.en.ts';
+import { sessionText } from '../shared/client-text.ts';
 import { countText } from '../shared/count-text.ts';
 import { withInstance, withPracticeOptions } from '../shared/instance-client.ts';
 import { integerParser, parseDuration } from '../shared/option-values.ts';
@@ -129,7 +129,7 @@ function accountBlocks(
       data.flatMap((change) => changeLines(change, options)),
     ),
     section('Clients', [
-      ...clientGroups.map(clientLine),
+      ...clientGroups.map((group) => `${sessionText(group)}: ${shown(group.text)}`),
       ...(unlisted > 0 ? [`${countText(unlisted, 'more client was', 'more clients were')} affected.`] : []),
     ]),
     section(
@@ -143,11 +143,6 @@ function accountBlocks(
 function requestsCommand(fromMs: number, toMs: number | null): string {
   const until = toMs === null ? '' : ` --until ${timestampText(Math.ceil(toMs))}`;
   return `${muster()} requests --since ${timestampText(Math.floor(fromMs))}${until}`;
-}
-
-function clientLine({ name, session, text }: ClientGroup): string {
-  const id = session === null || shown(name).includes(hexId(session)) ? '' : ` (${hexId(session)})`;
-  return `${shown(name)}${id}: ${shown(text)}`;
 }
 
 function openingLines({ reason, state, otherLosses }: AccountOpening): readonly string[] {

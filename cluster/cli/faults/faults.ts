@@ -9,9 +9,9 @@ import {
   faultRequest,
   type HealReport,
 } from '#api/faults/faults.ts';
-import { hexId } from '#base/ids.ts';
 import { ok } from '#base/result.ts';
 import { parseMember } from '../member/members.ts';
+import { sessionText } from '../shared/client-text.ts';
 import {
   type InstanceOptions,
   withInstance,
@@ -75,7 +75,7 @@ function rowsOf(faults: readonly FaultRecord[]): readonly (readonly string[])[] 
     ...faults.map(({ id, request, members, client, state, injectedAtMs, endsAtMs, healedAtMs }) => [
       id,
       request.fault.kind,
-      client === undefined ? members.join(',') || '-' : `session ${hexId(client.session)}`,
+      client === undefined ? members.join(',') || '-' : sessionText(client),
       state === 'stuck' ? 'undo failed' : state,
       time(injectedAtMs),
       time(endsAtMs),
@@ -145,7 +145,7 @@ function parseProbability(text: string): number {
 
 function injectedText({ id, request, members, client, state, done, undo }: FaultRecord): string {
   const memberText = members.length === 0 ? 'no members' : `member ${members.join(', ')}`;
-  const targets = client === undefined ? memberText : `session ${hexId(client.session)}`;
+  const targets = client === undefined ? memberText : sessionText(client);
   const lines = done.map(
     ({ member, what }) => `  ${member === null ? '' : `member ${member}: `}${shown(what)}`,
   );

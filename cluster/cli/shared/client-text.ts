@@ -2,7 +2,9 @@
 
 import type { ClientReference, ClientView, FiredWatchView } from '#api/traffic/clients.ts';
 import { durationText } from '#base/duration-text.ts';
+import { hexId } from '#base/ids.ts';
 import { clockTime } from '#base/timestamp.ts';
+import type { DisplayText } from '#i18n/message.ts';
 import { countText } from './count-text.ts';
 import { groupBy } from './group-by.ts';
 import { singleLine } from './request-text.ts';
@@ -16,6 +18,18 @@ export function clientText({ name, process }: ClientReference): string {
   return process === null || text.endsWith(`(pid ${process.pid})`)
     ? text
     : `${text} (${singleLine(process.program)}, pid ${process.pid})`;
+}
+
+/** The name of a session's client, and the session's id unless the name has that. */
+export function sessionText({
+  name,
+  session,
+}: {
+  readonly name: DisplayText;
+  readonly session: string | null;
+}): string {
+  const text = singleLine(name);
+  return session === null || text.includes(hexId(session)) ? text : `${text} (${hexId(session)})`;
 }
 
 /** Such as `connected, 12 requests, 3 errors, 1 watch`. */

@@ -7,10 +7,10 @@ export const clientRecoveryMessages = defineMessages('clientRecovery', {
   noReplyLost: 'The session ended before a matching write, so no reply was lost.',
   reconnectionCause: 'a client reconnected while every member was healthy',
 
-  ephemeral: 'The ephemeral znode {path} was lost with session {session} and has no successor.',
+  ephemeral: 'The ephemeral znode {path} was lost with the session of {client} and has no successor.',
   ephemeralAdvice:
     'Create it again in every new session. After NodeExists, check whether an earlier session still owns it.',
-  watch: 'The path {path} lost the {watch} of session {session} and no new watcher has replaced it.',
+  watch: 'The path {path} lost the {watch} of {client} and no new watcher has replaced it.',
   dataWatch: 'data watch',
   childWatch: 'child watch',
   persistentWatch: 'persistent watch',
@@ -19,9 +19,9 @@ export const clientRecoveryMessages = defineMessages('clientRecovery', {
   reconnectedWatchAdvice:
     'Some libraries, such as kazoo, drop their watches with the connection; read the path with a new watch after every reconnection.',
   ownLock:
-    'Session {session} is queued behind its own znode in {path}: it created {first} before it reconnected, and {second} afterwards.',
+    '{client} is queued behind its own znode in {path}: it created {first} before it reconnected, and {second} afterwards.',
   duplicate:
-    'Session {session} got no reply when it created {first} in {path}, and then created {second}. If that path is a lock, the session is queued behind its own znode.',
+    '{client} got no reply when it created {first} in {path}, and then created {second}. If that path is a lock, the client is queued behind its own znode.',
   ownLockAdvice:
     'Put a unique id in the name, and look for it among the children before repeating a create after ConnectionLoss.',
   moreMissing: { one: '1 more item is missing.', other: '{count} more items are missing.' },

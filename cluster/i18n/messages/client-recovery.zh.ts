@@ -9,9 +9,9 @@ export const clientRecovery: Translation<typeof clientRecoveryMessages> &
   noReplyLost: '会话在出现匹配的写入之前已结束，因此没有丢失响应。',
   reconnectionCause: '成员均正常，但有客户端重连',
 
-  ephemeral: '临时 znode {path} 已随会话 {session} 丢失，且没有后继者。',
+  ephemeral: '临时 znode {path} 已随 {client} 的会话丢失，且没有后继者。',
   ephemeralAdvice: '请在每个新会话中重新创建。收到 NodeExists 后，请检查它是否仍属于之前的会话。',
-  watch: '路径 {path} 失去了会话 {session} 的{watch}，且没有新的监视者接替。',
+  watch: '路径 {path} 失去了 {client} 的{watch}，且没有新的监视者接替。',
   dataWatch: '数据监视',
   childWatch: '子节点监视',
   persistentWatch: '持久监视',
@@ -19,10 +19,9 @@ export const clientRecovery: Translation<typeof clientRecoveryMessages> &
   watchAdvice: '监视随会话结束而失效；请在每个新会话中重新读取该路径并设置监视。',
   reconnectedWatchAdvice:
     '某些客户端库（如 kazoo）会在连接断开时丢弃监视；请在每次重连后重新读取该路径并设置监视。',
-  ownLock:
-    '会话 {session} 在 {path} 中排在自己的 znode 之后：它在重连前创建了 {first}，之后又创建了 {second}。',
+  ownLock: '{client} 在 {path} 中排在自己的 znode 之后：它在重连前创建了 {first}，之后又创建了 {second}。',
   duplicate:
-    '会话 {session} 在 {path} 中创建 {first} 时没有收到响应，随后又创建了 {second}。如果该路径是锁，该会话就排在了自己的 znode 之后。',
+    '{client} 在 {path} 中创建 {first} 时没有收到响应，随后又创建了 {second}。如果该路径是锁，该客户端就排在了自己的 znode 之后。',
   ownLockAdvice: '请在名称中加入唯一标识，并在 ConnectionLoss 之后重试创建前，先在子节点中查找它。',
   moreMissing: '另有 {count} 项尚未恢复。',
   atLeastMoreMissing: '另有至少 {count} 项尚未恢复。',

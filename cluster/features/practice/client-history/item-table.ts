@@ -3,6 +3,7 @@
 import type { OutstandingItem } from '#api/history/observed-sessions.ts';
 import { assert } from '#base/assert.ts';
 import type { DisplayText } from '#i18n/message.ts';
+import type { SessionHistory } from './session-history.ts';
 
 export const missingItemsMax = 100_000;
 
@@ -35,6 +36,7 @@ export const describeItem = ({
 
 export interface TableHost {
   nowMs(): number;
+  sessions(): SessionHistory;
   /** An outstanding item no longer applies. */
   removed(item: MissingItem, hasReturned: boolean): void;
   /** A znode with another path may have taken the place of the item. */

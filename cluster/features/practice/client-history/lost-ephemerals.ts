@@ -1,6 +1,5 @@
 /** The ephemeral znodes that applications have lost with their sessions, until a successor replaces each. */
 
-import { hexId } from '#base/ids.ts';
 import { nameOf, parentPath } from '#base/path.ts';
 import { generalize, withoutIds } from '#base/path-pattern.ts';
 import { take } from '#base/take.ts';
@@ -8,7 +7,6 @@ import { clientRecoveryMessages as messages } from '#i18n/messages/client-recove
 import type { Ephemeral } from './ephemeral-owners.ts';
 import { ItemTable, type MissingItem, missingItemsMax, type TableHost } from './item-table.ts';
 import { ephemeralKey, successorKeys, type ZnodeRoles } from './recovery-rules.ts';
-import type { SessionHistory } from './session-history.ts';
 
 const lossesPerLockMax = 50;
 
@@ -21,8 +19,6 @@ const groupsOf = (path: string): readonly string[] => [
 const similarGroups = 2;
 const outlineOf = (path: string): string => generalize(`${path.split('/')[1]} ${nameOf(path)}`);
 
-type Host = TableHost & { sessions(): SessionHistory };
-
 /** Invariant: a znode replaces at most one lost znode, and `isSuccessor` records that it has. */
 export class LostEphemerals {
   /** The key of an item is its path, and its groups are those of `groupsOf`. */
@@ -33,10 +29,10 @@ export class LostEphemerals {
   readonly replacements = new Map<string, { readonly successor: string; readonly fromMs: number }>();
   /** When an application first had a znode with each key. */
   readonly #usedSinceMs = new Map<string, number>();
-  readonly #host: Host;
+  readonly #host: TableHost;
   readonly #roles: ZnodeRoles;
 
-  constructor(host: Host, roles: ZnodeRoles) {
+  constructor(host: TableHost, roles: ZnodeRoles) {
     this.#host = host;
     this.#roles = roles;
     this.table = new ItemTable(host);
@@ -50,7 +46,7 @@ export class LostEphemerals {
         this.leftLocks.set(lock, [...(this.leftLocks.get(lock) ?? []), fromMs].slice(-lossesPerLockMax));
       return;
     }
-    const text = () => messages.ephemeral({ path, session: hexId(session) });
+    const text = () => messages.ephemeral({ path, client: this.#host.sessions().identify(session).name });
     const advice = messages.ephemeralAdvice;
     this.table.add(path, groupsOf(path), {
       kind: 'ephemeral',

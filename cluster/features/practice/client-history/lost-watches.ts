@@ -1,6 +1,5 @@
 /** The watches that applications have lost with a session or a connection, until a new watcher replaces each. */
 
-import { hexId } from '#base/ids.ts';
 import { parentPath } from '#base/path.ts';
 import { watchBits } from '#engine/observation/watched-paths.ts';
 import type { DisplayText } from '#i18n/message.ts';
@@ -99,7 +98,12 @@ export class LostWatches {
     // A client that has waited for a creation or a deletion needs no new watch once that has happened.
     const requiresZnode = bits >= watchBits.persistent ? null : bits !== watchBits.creation;
     for (const kind of kindsOf(bits)) {
-      const text = () => messages.watch({ path, watch: watchText(kind), session: hexId(session) });
+      const text = () =>
+        messages.watch({
+          path,
+          watch: watchText(kind),
+          client: this.#host.sessions().identify(session).name,
+        });
       const group = groupOf(kind, path);
       this.table.add(keyOf(session, group), [group], {
         kind: 'watch',

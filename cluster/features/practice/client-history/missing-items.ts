@@ -10,23 +10,21 @@ import { LostWatches } from './lost-watches.ts';
 import type { ObservedSession } from './observed-client.ts';
 import { OwnLocks } from './own-locks.ts';
 import { ZnodeRoles } from './recovery-rules.ts';
-import type { HoldingsListener, Interruption, SessionHistory } from './session-history.ts';
+import type { HoldingsListener, Interruption } from './session-history.ts';
 import { UsedPaths } from './used-paths.ts';
 
 export type { MissingItem };
 
-type Host = TableHost & { sessions(): SessionHistory };
-
 export class MissingItems implements HoldingsListener {
   readonly used = new UsedPaths();
-  readonly #host: Host;
+  readonly #host: TableHost;
   readonly #roles = new ZnodeRoles();
   readonly #ephemerals: LostEphemerals;
   readonly #watches: LostWatches;
   readonly #ownLocks: OwnLocks;
   readonly #tables: readonly ItemTable[];
 
-  constructor(host: Host) {
+  constructor(host: TableHost) {
     this.#host = host;
     this.#ephemerals = new LostEphemerals(host, this.#roles);
     this.#watches = new LostWatches(host, this.#roles);

@@ -1,19 +1,16 @@
 /** The queues in which a session that has reconnected waits behind a znode of its own. */
 
-import { hexId } from '#base/ids.ts';
 import { sequenceOf } from '#base/lock-recipes.ts';
 import { nameOf, parentPath } from '#base/path.ts';
 import { clientRecoveryMessages as messages } from '#i18n/messages/client-recovery.en.ts';
 import type { Ephemeral } from './ephemeral-owners.ts';
 import { ItemTable, type TableHost } from './item-table.ts';
 import { findOwnQueues, type OwnQueue, type ZnodeRoles } from './recovery-rules.ts';
-import type { Interruption, SessionHistory } from './session-history.ts';
+import type { Interruption } from './session-history.ts';
 
 /** Each create compares this many of the session's znodes. The leader's list covers the others. */
 const judgedAtOnceMax = 50;
 const reconnectionsKeptMax = 100;
-
-type Host = TableHost & { sessions(): SessionHistory };
 
 /** Invariant: only a live session that has reconnected has items. */
 export class OwnLocks {
@@ -21,11 +18,11 @@ export class OwnLocks {
   readonly table: ItemTable;
   /** The sessions whose znodes must be read from the leader, which also knows those whose reply was lost. */
   readonly unread = new Set<string>();
-  readonly #host: Host;
+  readonly #host: TableHost;
   readonly #roles: ZnodeRoles;
   readonly #reconnections = new Map<string, readonly Interruption[]>();
 
-  constructor(host: Host, roles: ZnodeRoles) {
+  constructor(host: TableHost, roles: ZnodeRoles) {
     this.#host = host;
     this.#roles = roles;
     this.table = new ItemTable(host);
@@ -73,8 +70,12 @@ export class OwnLocks {
       const second = this.#findRepetition(queue, reconnections);
       if (second === undefined) return [];
       const path = parentPath(queue.first);
-      const named = { session: hexId(session), path, first: nameOf(queue.first), second: nameOf(second) };
-      const text = () => (queue.isLock ? messages.ownLock : messages.duplicate)(named);
+      const named = { path, first: nameOf(queue.first), second: nameOf(second) };
+      const text = () =>
+        (queue.isLock ? messages.ownLock : messages.duplicate)({
+          ...named,
+          client: this.#host.sessions().identify(session).name,
+        });
       const advice = messages.ownLockAdvice;
       this.table.add(second, [session], {
         kind: 'ownLock',
