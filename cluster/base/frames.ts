@@ -9,6 +9,8 @@ const noBytes = new Uint8Array(0);
 export interface FrameSplitter {
   /** The next byte starts a frame. */
   readonly isBetweenFrames: boolean;
+  /** What has arrived of the next frame, once its length is known. */
+  readonly unfinished: Uint8Array | null;
   /**
    * Returns the frames that `bytes` completes, without their prefixes. Frames may be views, so the caller
    * must not reuse `bytes`. An invalid length fails this and every later call; as with ZooKeeper's "Len
@@ -23,7 +25,7 @@ interface SplitterOptions {
   readonly truncatedBytes?: number;
 }
 
-/** The start of a frame that exceeds the limit. The rest is discarded as it arrives. */
+/** The start of a frame. If the frame exceeds the limit, its rest is discarded as it arrives. */
 export class TruncatedFrame extends Uint8Array {
   declaredBytes = 0;
 }
@@ -50,6 +52,11 @@ class Splitter implements FrameSplitter {
 
   get isBetweenFrames(): boolean {
     return this.#partialLength === 0 && this.#discardBytes === 0 && this.#error === null;
+  }
+
+  get unfinished(): Uint8Array | null {
+    if (this.#error !== null || this.#partialLength < lengthBytes) return null;
+    return toFrame(this.#partial.subarray(lengthBytes, this.#partialLength), int32At(this.#partial, 0));
   }
 
   push(bytes: Uint8Array): Result<readonly Uint8Array[], string> {

@@ -58,3 +58,20 @@ export const isFailure = (result: string): boolean => !successes.has(result);
 /** A result has the name that the clients give it, such as NodeExists. */
 export const resultName = (result: string): string =>
   result === 'ok' ? 'OK' : result.replace(/^./, (it) => it.toUpperCase());
+
+/** Why a connection was refused or has ended, or why a session has ended. `words` are those of the member's log. */
+export type EndReason =
+  | { readonly words: string }
+  | 'closedByClient'
+  | 'closedByServer'
+  | 'closedAll'
+  | 'fault'
+  | 'tls'
+  | 'clientTooSlow'
+  | 'leaseLapsed'
+  | 'tooManyWatches'
+  | 'sessionEnded'
+  | 'sessionMoved'
+  | 'memberExited'
+  | 'programExited'
+  | 'invalidated';

@@ -30,6 +30,7 @@ import { diagnosisReport } from './messages/diagnosis-report.zh.ts';
 import { diskExperiment } from './messages/disk-experiment.zh.ts';
 import { drill } from './messages/drill.zh.ts';
 import { drills } from './messages/drills.zh.ts';
+import { endReasons } from './messages/end-reasons.zh.ts';
 import { endState } from './messages/end-state.zh.ts';
 import { events } from './messages/events.zh.ts';
 import { faultKinds } from './messages/fault-kinds.zh.ts';
@@ -163,6 +164,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   repair,
   replica,
   report,
+  endReasons,
   endState,
   mistake,
   server,

@@ -55,6 +55,17 @@ it('shows what a client has done, under one name in every command', async () => 
   expect(await muster(`session show ${hexId('999')}`)).toMatch(/^0: .*has expired\.\n$/);
 });
 
+it('shows a request that is too large, and why the member has closed the connection', async () => {
+  const instance = await home.up('--members', '1');
+  const client = connect(instance.ready.connect);
+  expect((await client.create({ path: '/blob', data: Buffer.alloc(2_000_000) })).ok).toBe(false);
+  await expect
+    .poll(() => muster('requests --failed'))
+    .toMatch(
+      /create +\/blob +NoReply .* 1\.9 MiB.*\n.*disconnect +Closed by the member: frame length 2000\d+ /,
+    );
+});
+
 it('follows each row once until Ctrl-C, a closed pipe or the end of the instance', async () => {
   const instance = await home.up('--members', '1');
   const client = connect(instance.ready.connect);

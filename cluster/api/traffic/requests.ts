@@ -16,7 +16,7 @@ const operation = z.object({
   watch: z.boolean(),
   /** `ok`, the type of a notification, an error such as `noNode`, or `noReply`, `refused` or `dropped`. */
   result: z.string(),
-  /** The mode of a create or of a watch, the scheme of a login, or why a connection has ended or was refused. */
+  /** The mode of a create or of a watch, or the scheme of a login. */
   detail: z.string().optional(),
 });
 
@@ -44,6 +44,8 @@ export const requestRow = operation.extend({
   session: decimalId.nullable(),
   member: z.number().nullable(),
   address: z.string().nullable(),
+  /** Why a connection was refused or has ended, or why a session has ended. */
+  reason: displayText.optional(),
   xid: z.number().optional(),
   zxid: decimalId.optional(),
   /** The first operations of a `multi`, and the number of all. */

@@ -40,7 +40,7 @@ export function rowCells(row: RequestRow): readonly Cells[] {
       singleLine(client.name),
       String(member ?? '-'),
       operationText(row),
-      singleLine(path ?? '-'),
+      singleLine(path ?? row.reason ?? '-'),
       resultText(result, count) + period,
       isEventOperation(operation) ? '-' : shown(durationText(row.durationMs)),
       sizeText(row.requestBytes),

@@ -138,7 +138,7 @@ describe('client link faults', () => {
     connection?.exchange(1);
     run(100);
     connection?.exchange(2);
-    connection?.member?.close();
+    connection?.member?.close('closedByServer');
     run(4_899);
     expect(connection).toMatchObject({ toMember: [], toClient: [] });
     run(1);

@@ -5,6 +5,7 @@
  */
 
 import { type ClientFaults, noMemberFaults } from '#api/faults/definition/member-faults.ts';
+import type { EndReason } from '#base/request-kinds.ts';
 import type { ClientHandler, ClientLink } from '#engine/ports/client-link.ts';
 import type { Clock } from '#engine/ports/clock.ts';
 import { DelayQueue } from './delay-queue.ts';
@@ -215,10 +216,10 @@ class ConnectionProxy implements ClientLink, ClientHandler {
     });
   };
 
-  close(): void {
+  close(reason: EndReason): void {
     const queue = this.#queueFor('outbound');
-    if (queue === null || this.isDisconnected) this.#link.close();
-    else queue.add(this.delayMs, () => this.#link.close());
+    if (queue === null || this.isDisconnected) this.#link.close(reason);
+    else queue.add(this.delayMs, () => this.#link.close(reason));
   }
 
   pauseReading(): void {

@@ -6,6 +6,7 @@
 import type { ApplicationFaults, MemberFaults } from '#api/faults/definition/member-faults.ts';
 import { isWithin } from '#base/path.ts';
 import { generalize, siblingsPattern } from '#base/path-pattern.ts';
+import type { EndReason } from '#base/request-kinds.ts';
 
 type Faults = Pick<MemberFaults, 'sessions' | 'applications'>;
 
@@ -24,7 +25,7 @@ interface PacketReader {
   gate: ReplyGate | null;
   fromClient(bytes: Uint8Array): void;
   toClient(bytes: Uint8Array): number;
-  closed(): void;
+  closed(reason: EndReason): void;
 }
 
 export class FaultySessions {
@@ -80,9 +81,10 @@ export class SessionFilter {
     return bytes.subarray(0, count);
   }
 
-  closed(): void {
+  /** Only the first reason is recorded. */
+  closed(reason: EndReason): void {
     this.#host.onClosed();
-    this.#reader.closed();
+    this.#reader.closed(reason);
   }
 
   update(): void {
@@ -99,7 +101,10 @@ export class SessionFilter {
     reader.gate = test === null && subtree === null ? null : replyGate(test !== null, { subtree, lost });
     const isHeld = test?.holdsNewSessions === true && reader.sessionId === null;
     if (isHeld || faults.some(({ losesReplyIn }) => losesReplyIn === null)) this.isBlocked = true;
-    else if (this.isBlocked && faults.length === 0 && lost === null) this.#host.disconnect();
+    else if (this.isBlocked && faults.length === 0 && lost === null) {
+      this.closed('fault');
+      this.#host.disconnect();
+    }
   }
 }
 

@@ -1,5 +1,6 @@
 /** Shows the packets of a client connection to the member's traffic observer, and applies its session's faults. */
 
+import type { EndReason } from '#base/request-kinds.ts';
 import type { Accept, OnCut } from '#engine/fault-injection/client-faults.ts';
 import type { FaultySessions, SessionFilter } from '#engine/fault-injection/session-faults.ts';
 import type { TrafficObserver } from '#engine/observation/traffic-observer.ts';
@@ -12,7 +13,7 @@ export function observeClients(
 ): Accept {
   return (link) => {
     const observer = traffic.observe(link.label);
-    const filter = sessions.filter(observer, () => link.close());
+    const filter = sessions.filter(observer, () => link.close('fault'));
     const handler = accept(new ObservedLink(link, filter), (isCut) => observer.setCut(isCut));
     return {
       received(bytes) {
@@ -20,8 +21,8 @@ export function observeClients(
         if (!filter.isBlocked) handler.received(bytes);
       },
       drained: () => handler.drained(),
-      closed() {
-        filter.closed();
+      closed(byPeer) {
+        filter.closed(byPeer === false ? 'closedByServer' : 'closedByClient');
         handler.closed();
       },
     };
@@ -60,8 +61,8 @@ class ObservedLink implements ClientLink {
     this.#link.resumeReading();
   }
 
-  close(): void {
-    this.#filter.closed();
-    this.#link.close();
+  close(reason: EndReason): void {
+    this.#filter.closed(reason);
+    this.#link.close(reason);
   }
 }

@@ -169,7 +169,7 @@ async function start(
   const clients = await openClientPorts(configuration, {
     replica,
     trace,
-    onRefused: (address, reason) => traffic.refused(address, reason),
+    onRefused: (address, words) => traffic.refused(address, { words }),
     accept: observeClients(traffic, ports.sessions, (link, onCut) =>
       ports.clients.accept(link, (faulty) => replica.accept(faulty), onCut),
     ),

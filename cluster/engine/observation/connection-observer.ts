@@ -4,6 +4,7 @@
  */
 
 import { int32At } from '#base/frames.ts';
+import type { EndReason } from '#base/request-kinds.ts';
 import { zkErrorCodes } from '#engine/store/errors.ts';
 import { decodeConnectRequest } from '#engine/store/wire/connect.ts';
 import {
@@ -41,6 +42,7 @@ export interface ObserverHost {
   activate(connection: ConnectionObserver): void;
   /** The watches or the number of writes of the connection have changed. Under load, that is reported later. */
   defer(connection: ConnectionObserver): void;
+  refused(address: string, reason: EndReason): void;
   /** A write of this epoch is being acknowledged. */
   acknowledged(epoch: number): void;
   /** Something has happened that must not be lost if the process is killed. */
@@ -85,6 +87,8 @@ type Phase =
   /** It has no session of the ensemble, so only its requests are recorded. */
   | { readonly kind: 'readOnly'; readonly client: Client }
   | { readonly kind: 'closed'; readonly client: Session; readonly atMs: number; readonly heardAtMs: number }
+  /** It has begun a TLS handshake, and the server has not answered. */
+  | { readonly kind: 'tls'; readonly client: null }
   /** A four-letter word, TLS, a refused session, or a connection that ended before it was `open`. */
   | { readonly kind: 'ignored'; readonly client: Client | null };
 
@@ -104,6 +108,8 @@ const nothingUnreported = (): Unreported => ({ hasChanged: false, writes: 0, los
 const slowHandshakeMs = 500;
 /** The close of a connection that its client has given up is read within this time after the handshake. */
 const confirmationMs = 1_000;
+const requestHeaderBytes = 8;
+const tlsHandshakeByte = 0x16;
 const requestBytesMax = 16 * 1024 * 1024;
 const replyBytesMax = 1024 * 1024;
 const tracedPerReportMax = 50_000;
@@ -161,13 +167,17 @@ export class ConnectionObserver {
   }
 
   get #isFollowed(): boolean {
-    return this.#phase.kind !== 'ignored' && this.#phase.kind !== 'closed';
+    const { kind } = this.#phase;
+    return kind !== 'ignored' && kind !== 'closed' && kind !== 'tls';
   }
 
   fromClient(bytes: Uint8Array): void {
     // A frame's length prefix starts with a zero byte; a four-letter word and a TLS handshake do not.
     if (this.#phase.kind === 'new')
-      this.#phase = { kind: bytes[0] === 0 ? 'framed' : 'ignored', client: null };
+      this.#phase = {
+        kind: bytes[0] === 0 ? 'framed' : bytes[0] === tlsHandshakeByte ? 'tls' : 'ignored',
+        client: null,
+      };
     if (!this.#isFollowed) return;
     this.#arrival = this.#host.arrival();
     this.#record.arrived();
@@ -177,14 +187,16 @@ export class ConnectionObserver {
   /** Returns the number of bytes that the client receives. It is less than the chunk only because of the gate. */
   toClient(bytes: Uint8Array): number {
     if (this.#bytesBeforeWithheld !== null) return 0;
+    if (this.#phase.kind === 'tls') this.#phase = { kind: 'ignored', client: null };
     if (this.#isFollowed) this.#replies.push(bytes instanceof DelayedWriteReply ? bytes.withOwnZxid : bytes);
     return this.#bytesBeforeWithheld ?? bytes.length;
   }
 
-  closed(): void {
+  closed(reason: EndReason): void {
     const phase = this.#phase;
+    if (phase.kind === 'tls') this.#host.refused(this.#address, 'tls');
     if (this.#isFollowed && phase.client !== null && phase.client.requestedTimeoutMs !== renewalTimeoutMs)
-      this.#record.closed(this.#pending.oldest, { isExpected: this.#isClosing });
+      this.#record.closed(this.#unanswered(), this.#isClosing ? null : reason);
     if (phase.kind === 'open') {
       this.#phase = {
         kind: 'closed',
@@ -195,6 +207,27 @@ export class ConnectionObserver {
       this.#arrival = this.#host.arrival();
       this.#changed();
     } else if (phase.kind !== 'closed') this.#phase = { kind: 'ignored', client: phase.client };
+  }
+
+  *#unanswered(): Iterable<PendingRequest> {
+    for (let request = this.#pending.oldest; request !== null; request = request.next) yield request;
+    // A server closes the connection as soon as it has read the length of a request that is too large.
+    const { unfinished } = this.#requests;
+    if (unfinished !== null && unfinished.length >= requestHeaderBytes)
+      yield this.#pendingOf(unfinished, 0, unfinished.length);
+  }
+
+  #pendingOf(bytes: Uint8Array, start: number, end: number): PendingRequest {
+    const { received } = this.#record;
+    return {
+      arrival: this.#arrival,
+      received,
+      size: frameSize(bytes, start, end),
+      bytes,
+      start,
+      end,
+      next: null,
+    };
   }
 
   /** A fault of the member's client links has cut this connection, or no longer does. */
@@ -271,9 +304,7 @@ export class ConnectionObserver {
     }
     const opcode = int32At(bytes, start + 4);
     if (opcode === opcodes.ping) return;
-    const { received } = this.#record;
-    const size = frameSize(bytes, start, end);
-    const request = { arrival: this.#arrival, received, size, bytes, start, end, next: null };
+    const request = this.#pendingOf(bytes, start, end);
     // The responses to these requests can overtake others.
     if (opcode === opcodes.auth || opcode === opcodes.sasl) {
       this.#record.loggingIn(request);

@@ -1,6 +1,7 @@
 /** Turns the handshake, the logins, the notifications and the end of one connection into rows of the record. */
 
 import { int32At } from '#base/frames.ts';
+import type { EndReason } from '#base/request-kinds.ts';
 import type { WatchEvent } from '#engine/store/records.ts';
 import { resumedSessionId, type ServerHello } from '#engine/store/wire/connect-client.ts';
 import { reservedXids } from '#engine/store/wire/opcodes.ts';
@@ -90,14 +91,13 @@ export class ConnectionRecord {
     });
   }
 
-  /** `oldest` is the first request that has no reply. */
-  closed(oldest: PendingRequest | null, { isExpected }: { readonly isExpected: boolean }): void {
+  /** `unanswered` are the requests without a reply. A connection that its client has asked to close has no reason. */
+  closed(unanswered: Iterable<PendingRequest>, reason: EndReason | null): void {
     const wasOpen = this.#handshake === null;
-    this.#endHandshake({});
-    for (const login of this.#logins.splice(0)) this.#requests.abandoned(login);
-    for (let request = oldest; request !== null; request = request.next) this.#requests.abandoned(request);
-    if (wasOpen && !isExpected)
-      this.#requests.add(eventExchange('disconnect', 'dropped', this.#monotonicMs()));
+    this.#endHandshake(reason === null ? {} : { reason });
+    for (const request of [...this.#logins.splice(0), ...unanswered]) this.#requests.abandoned(request);
+    if (wasOpen && reason !== null)
+      this.#requests.add({ ...eventExchange('disconnect', 'dropped', this.#monotonicMs()), reason });
   }
 
   #endHandshake(outcome: Partial<Exchange>): void {

@@ -1,7 +1,7 @@
 /** Describes a request with its reply. The list of requests and the judge of an application's test both read this. */
 
 import { int32At } from '#base/frames.ts';
-import { isFailure, type OperationName } from '#base/request-kinds.ts';
+import { type EndReason, isFailure, type OperationName } from '#base/request-kinds.ts';
 import type { CreateMode } from '#engine/store/records.ts';
 import type { ClientRequest } from '#engine/store/requests.ts';
 import { opcodes } from '#engine/store/wire/opcodes.ts';
@@ -40,6 +40,7 @@ export interface Exchange extends Description {
   readonly requestBytes: number;
   readonly replyBytes: number;
   readonly xid?: number;
+  readonly reason?: EndReason;
   /** The zxid in the header of the reply or the notification, if it has one. */
   readonly zxid?: number;
   /** The change behind a notification is later than this zxid, which the client has seen before it. */
@@ -77,6 +78,31 @@ export function describeExchange(request: ClientRequest, reply: Uint8Array | nul
     parts: parts.slice(0, partsMax),
     partCount: parts.length,
   };
+}
+
+const largeOperations = new Map<number, OperationName>([
+  [opcodes.create, 'create'],
+  [opcodes.create2, 'create'],
+  [opcodes.createContainer, 'create'],
+  [opcodes.createTtl, 'create'],
+  [opcodes.setData, 'setData'],
+  [opcodes.setAcl, 'setAcl'],
+  [opcodes.multi, 'multi'],
+  [opcodes.multiRead, 'multiRead'],
+  [opcodes.setWatches, 'setWatches'],
+  [opcodes.setWatches2, 'setWatches'],
+]);
+
+/** Describes a request that is malformed, or of which only the start has arrived, as when it is too large. */
+export function describeUndecoded(packet: Uint8Array, reply: Uint8Array | null): Description {
+  const opcode = int32At(packet, 4);
+  const operation = largeOperations.get(opcode) ?? 'unsupported';
+  const described = { ...describeExchange({ kind: 'unsupported', opcode }, reply), operation };
+  if (operation === 'unsupported' || operation === 'setWatches') return described;
+  // The path follows the header of the request, and in a `multi` also that of the first operation.
+  const rest = packet.subarray(operation === 'multi' || operation === 'multiRead' ? 17 : 8);
+  const path = decodeFrame(rest, (reader) => reader.readString());
+  return path.ok ? { ...described, path: path.value } : described;
 }
 
 /** Whether `describeExchange` gives a failure. Only the reply to a `multiRead` must be decoded to know that. */

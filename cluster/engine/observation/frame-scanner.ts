@@ -19,6 +19,10 @@ export class FrameScanner {
     this.#splitter = createFrameSplitter({ frameBytesMax: keptBytes, truncatedBytes: keptBytes });
   }
 
+  get unfinished(): Uint8Array | null {
+    return this.#splitter.unfinished;
+  }
+
   push(bytes: Uint8Array): void {
     let at = 0;
     while (this.#splitter.isBetweenFrames && at + lengthBytes <= bytes.length) {

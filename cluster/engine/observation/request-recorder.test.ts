@@ -60,9 +60,10 @@ it.each([1, 7, 1_000])(
     });
     client.deliver('toClient', encodeWatchEvent({ kind: 'nodeDeleted', path: '/a' }, null));
     client.send(children('/late'));
-    client.connection.closed();
-    client.connection.closed();
+    client.connection.closed('closedByClient');
+    client.connection.closed('closedByServer');
     const record = recordOf(client);
+    expect(record.listed.at(-1)?.reason).toBe('closedByClient');
     expect(record.lines).toEqual([
       'createSession ok',
       'auth ok',
@@ -109,8 +110,47 @@ it('lists a refused handshake, an expired session and the requests of a read-onl
   expect(recordOf(connect({ granted: { timeoutMs: 0 } })).lines).toEqual(['createSession sessionExpired']);
   const client = connect({ granted: { readOnly: true } });
   client.exchange(children('/a'), listing);
-  client.traffic.refused('127.0.0.1', 'too many connections');
+  client.traffic.refused('127.0.0.1', { words: 'too many connections' });
   expect(recordOf(client).lines).toEqual(['createSession ok', 'getChildren /a ok', 'createSession refused']);
+});
+
+const large = { kind: 'setData', path: '/配置', data: new Uint8Array(2_000_000), version: -1 } as const;
+it.each([
+  { request: large, arrived: 1_000, line: 'setData /配置 noReply' },
+  { request: large, arrived: 18, line: 'setData noReply' },
+  {
+    request: { ...create('/big', 'persistent'), data: large.data },
+    arrived: 500,
+    line: 'create /big noReply',
+  },
+  { request: { kind: 'multi', parts: [large, large] }, arrived: 65_536, line: 'multi /配置 noReply' },
+] as const)('lists $line if the connection ends after $arrived bytes', ({ request, arrived, line }) => {
+  const client = connect();
+  const writer = new ByteWriter();
+  appendRequest(writer, { xid: 1, request });
+  const packet = writer.finish();
+  client.deliver('fromClient', packet.subarray(0, arrived));
+  client.connection.closed({ words: 'too large' });
+  const { lines, listed } = recordOf(client);
+  expect(lines).toEqual(['createSession ok', line, 'disconnect dropped']);
+  expect(listed.slice(1)).toMatchObject([
+    { requestBytes: packet.length - 4 },
+    { reason: { words: 'too large' } },
+  ]);
+});
+
+it.each([
+  { first: [0x16, 3, 1], reply: null, reasons: ['tls'] },
+  { first: [0x16, 3, 1], reply: [0x16, 3, 3], reasons: [] },
+  { first: [...encodeUtf8('ruok')], reply: null, reasons: [] },
+])('lists only a TLS handshake without an answer as refused: %j', ({ first, reply, reasons }) => {
+  const client = connect();
+  const other = client.traffic.observe('other');
+  other.fromClient(Uint8Array.from(first));
+  if (reply !== null) other.toClient(Uint8Array.from(reply));
+  other.closed('closedByServer');
+  other.closed('closedByClient');
+  expect(recordOf(client).listed.flatMap(({ reason }) => reason ?? [])).toEqual(reasons);
 });
 
 it('still lists a failure when the successes are only counted', () => {

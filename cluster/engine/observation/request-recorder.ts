@@ -7,7 +7,15 @@ import { int32At } from '#base/frames.ts';
 import { isFailure } from '#base/request-kinds.ts';
 import { opcodes } from '#engine/store/wire/opcodes.ts';
 import { decodeRequest } from '#engine/store/wire/request.ts';
-import { describeExchange, type Exchange, errorCodeOf, hasFailed, shortened, zxidAt } from './exchange.ts';
+import {
+  describeExchange,
+  describeUndecoded,
+  type Exchange,
+  errorCodeOf,
+  hasFailed,
+  shortened,
+  zxidAt,
+} from './exchange.ts';
 import type { PendingRequest } from './pending-requests.ts';
 import { RepeatedRequest, type RequestRun } from './repeated-request.ts';
 import { Tallies, tallyOf } from './tallies.ts';
@@ -197,13 +205,12 @@ const lifecycle: ReadonlySet<Exchange['operation']> = new Set([
 
 function exchangeOf(request: PendingRequest, reply: Reply | null, nowMs: number): Exchange {
   const { bytes, start, end, received, size } = request;
-  const decoded = decodeRequest(bytes.subarray(start, end));
+  const packet = bytes.subarray(start, end);
+  const decoded = decodeRequest(packet);
+  const response = reply?.bytes.subarray(reply.at, reply.end) ?? null;
   const zxid = reply === null ? 0 : zxidAt(reply.bytes, reply.at + 4);
   return {
-    ...describeExchange(
-      decoded.ok ? decoded.value.request : { kind: 'unsupported', opcode: int32At(bytes, start + 4) },
-      reply?.bytes.subarray(reply.at, reply.end) ?? null,
-    ),
+    ...(decoded.ok ? describeExchange(decoded.value.request, response) : describeUndecoded(packet, response)),
     atMs: received.atMs,
     durationMs: nowMs - received.atMs,
     requestBytes: size,

@@ -300,7 +300,7 @@ it.each([
 ])('never reports %s', (_, options) => {
   const { connection, exchange, state } = connect(options);
   if ('granted' in options) exchange(lock, locked);
-  connection.closed();
+  connection.closed('closedByClient');
   exchange(lock, locked);
   expect([state(), connection.isAwaiting]).toEqual([undefined, false]);
 });
@@ -370,9 +370,9 @@ it.each([
   const { connection, send, answer, state, clock } = connect();
   const ids = requests.map(send);
   clock.nowMs += 500;
-  connection.closed();
+  connection.closed('closedByClient');
   clock.nowMs += 500;
-  connection.closed();
+  connection.closed('closedByClient');
   for (const id of ids) answer(id, { kind: 'deleted' });
   expect(state()).toMatchObject({ closedAtMs: 1_500, waiting: { fromMs }, isClosing, writes: 0 });
   expect(connection.isAwaiting).toBe(false);

@@ -3,6 +3,7 @@
  * its acknowledgement leaves the process. Under a heavier load, the reports are batched. It has no timer of its own.
  */
 
+import type { EndReason } from '#base/request-kinds.ts';
 import { take } from '#base/take.ts';
 import { ConnectionObserver, type ObserverHost } from './connection-observer.ts';
 import { eventExchange } from './exchange.ts';
@@ -88,15 +89,15 @@ export class TrafficObserver implements ObserverHost {
     return this.#report(this.#takeRecord(true));
   }
 
-  /** A connection was closed before its first packet was read. */
-  refused(address: string, detail: string): void {
+  /** A connection was closed before a connect request was read. */
+  refused(address: string, reason: EndReason): void {
     const connection = new ConnectionRequests(this.requests, () => ({
       session: null,
       role: 'application',
       address,
     }));
     const atMs = this.requests.monotonicMs();
-    connection.add({ ...eventExchange('createSession', 'refused', atMs), detail });
+    connection.add({ ...eventExchange('createSession', 'refused', atMs), reason });
   }
 
   #takeRecord(isLast: boolean): TrafficReport['record'] {

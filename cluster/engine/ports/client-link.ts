@@ -1,3 +1,5 @@
+import type { EndReason } from '#base/request-kinds.ts';
+
 /** The replica's interface to one client connection. */
 export interface ClientLink {
   /** The identity for the `ip` ACL scheme, such as `127.0.0.1`. */
@@ -13,12 +15,12 @@ export interface ClientLink {
   pauseReading(): void;
   resumeReading(): void;
   /** Flushes buffered data first. */
-  close(): void;
+  close(reason: EndReason): void;
 }
 
 /** Connection callbacks that the replica implements. */
 export interface ClientHandler {
   received(bytes: Uint8Array): void;
   drained(): void;
-  closed(): void;
+  closed(byPeer?: boolean): void;
 }

@@ -116,7 +116,7 @@ describe('serveClients', () => {
     await until('the client is connected', () => accepted.length === 1);
     const packets = Array.from({ length: 2_000 }, (_, i) => `<${i}>`);
     for (const packet of packets) accepted[0]?.link.send(encodeUtf8(packet));
-    accepted[0]?.link.close();
+    accepted[0]?.link.close('closedByServer');
     await closed;
     expect(chunks.join('')).toBe(packets.join(''));
     await until('the handler is notified', () => accepted[0]?.closed === true);
@@ -160,7 +160,7 @@ describe('serveClients', () => {
     await until('the client is connected', () => accepted.length === 1);
     for (let sent = 0; sent < 32; sent += 1) accepted[0]?.link.send(new Uint8Array(1024 * 1024));
     await until('unsent bytes accumulate', () => (accepted[0]?.link.unsentBytes ?? 0) > 16 * 1024 * 1024);
-    accepted[0]?.link.close();
+    accepted[0]?.link.close('closedByServer');
     await until('the connection is closed', () => accepted[0]?.closed === true);
   });
 
@@ -224,7 +224,7 @@ describe('serveClients', () => {
     for (let sent = 0; sent < 20; sent += 1) socket.write(new Uint8Array(10_000));
     await roundTrip();
     accepted[0]?.link.send(new Uint8Array(2_000_000));
-    accepted[0]?.link.close();
+    accepted[0]?.link.close('closedByServer');
     await roundTrip();
     socket.resume();
     await closed;
@@ -239,7 +239,7 @@ describe('serveClients', () => {
     await until('the client is connected', () => accepted.length === 1);
     const link = accepted[0]?.link;
     link?.send(new Uint8Array(8_000_000));
-    link?.close();
+    link?.close('closedByServer');
     link?.send(new Uint8Array(100_000));
     link?.send(encodeUtf8('too late'));
     socket.resume();

@@ -161,7 +161,7 @@ function attach(
     if (open) handler.received(bytes);
   });
   socket.on('drain', () => handler.drained());
-  socket.on('close', () => handler.closed());
+  socket.on('close', (hadError) => handler.closed(hadError || socket.readableEnded));
   // A client reset is a normal disconnect; `close` follows.
   socket.on('error', () => undefined);
 }

@@ -6,6 +6,7 @@
 import { createFrameSplitter, type FrameSplitter } from '#base/frames.ts';
 import { hex, type SessionId, sessionId } from '#base/ids.ts';
 import { clientsUnsentBytesMax, clientUnsentBytesForPause, clientUnsentBytesMax } from '#base/limits.ts';
+import type { EndReason } from '#base/request-kinds.ts';
 import { encodeUtf8 } from '#base/utf8.ts';
 import type { ClientHandler, ClientLink } from '#engine/ports/client-link.ts';
 import type { FourLetterRequest } from '#engine/store/admin/four-letter-words.ts';
@@ -113,7 +114,7 @@ export class ClientConnection implements ClientHandler, SessionConnection {
   checkLease(nowMs: number): SessionId | null {
     if (this.#phase.kind === 'joining') return this.#phase.session === noSession ? null : this.#phase.session;
     const state = this.#lease?.check(nowMs);
-    if (state === 'lapsed') this.#reject('leaseLapsed', this.#timeoutMs);
+    if (state === 'lapsed') this.#drop('leaseLapsed', this.#timeoutMs);
     return state === 'renew' ? this.#session : null;
   }
 
@@ -197,16 +198,16 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     this.#host.detach(this);
   }
 
-  end(): void {
+  end(reason: EndReason = 'closedByServer'): void {
     if (this.#phase.kind === 'closed') return;
-    this.#link.close();
+    this.#link.close(reason);
     this.closed(false);
   }
 
   /** If the client requested the close, the connection stays open for the response. */
   sessionClosed(): void {
     if (this.#phase.kind === 'open' && this.#phase.requests.closing) return;
-    this.end();
+    this.end('sessionEnded');
   }
 
   notify(packet: Uint8Array): void {
@@ -224,7 +225,7 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     this.#host.vitals.sentPacket(packet.length);
     this.#link.send(packet);
     if (packet.length > clientUnsentBytesForPause) this.#allowLargeResponse(packet.length);
-    if (this.#link.unsentBytes > this.#unsentBytesMax) this.#reject('clientTooSlow', this.#link.unsentBytes);
+    if (this.#link.unsentBytes > this.#unsentBytesMax) this.#drop('clientTooSlow', this.#link.unsentBytes);
   }
 
   /** One large response does not indicate a slow client, and backpressure prevents a second one. */
@@ -351,9 +352,14 @@ export class ClientConnection implements ClientHandler, SessionConnection {
     this.resume();
   }
 
-  #reject(event: string, reason: string | number): void {
-    this.#log('warn', event, { reason });
-    this.end();
+  #reject(event: 'clientFrameRefused' | 'connectRefused', words: string): void {
+    this.#log('warn', event, { reason: words });
+    this.end({ words });
+  }
+
+  #drop(event: 'leaseLapsed' | 'clientTooSlow', figure: number): void {
+    this.#log('warn', event, { reason: figure });
+    this.end(event);
   }
 
   #log(level: 'info' | 'warn', event: string, more: Record<string, string | number> = {}): void {

@@ -87,7 +87,7 @@ export class Clients {
   attach(session: SessionId, connection: SessionConnection): void {
     const previous = this.#bySession.get(session);
     this.#bySession.set(session, connection);
-    if (previous !== undefined && previous !== connection) previous.end();
+    if (previous !== undefined && previous !== connection) previous.end('sessionMoved');
   }
 
   detach(connection: SessionConnection): void {
@@ -159,7 +159,7 @@ export class Clients {
   }
 
   closeAll(): void {
-    for (const connection of this.#connections) connection.end();
+    for (const connection of this.#connections) connection.end('closedAll');
   }
 
   /** Called when quorum returns, so that read-only clients reconnect in read-write mode. */

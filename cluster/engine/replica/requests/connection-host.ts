@@ -1,6 +1,8 @@
 /** Interfaces between a member and its client connections. */
+
 import type { ClientSettings, IdentitySettings } from '#api/ensemble/client-settings.ts';
 import type { SessionId } from '#base/ids.ts';
+import type { EndReason } from '#base/request-kinds.ts';
 import type { Clock } from '#engine/ports/clock.ts';
 import type { Random } from '#engine/ports/random.ts';
 import type { Trace } from '#engine/ports/trace.ts';
@@ -65,7 +67,7 @@ export interface SessionConnection extends Watcher {
   /** The session was closed or expired. */
   sessionClosed(): void;
   /** Closes the connection after flushing pending output. */
-  end(): void;
+  end(reason?: EndReason): void;
   /** True if the handshake timed out or the client was idle for its session timeout. */
   isTimedOut(nowMs: number): boolean;
   /** `wallOffsetMs` is wall-clock time minus monotonic time. */

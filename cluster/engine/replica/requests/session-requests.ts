@@ -163,7 +163,7 @@ export class SessionRequests {
         this.#responses.complete(slot, () => {
           this.#responseKind = 'update';
           // The client must reconnect to own its session again (ZOOKEEPER-710).
-          if (response === failures.sessionMoved) this.#connection.end();
+          if (response === failures.sessionMoved) this.#connection.end('sessionMoved');
           else this.#reply(xid, response, applied.zxid);
         });
       },

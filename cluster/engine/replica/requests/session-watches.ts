@@ -46,7 +46,7 @@ function enforceWatchLimit({ watches, trace }: WatchHost, watcher: ClosableWatch
   if (watches.bytes <= watchBytesMax) return;
   const limitMiB = watchBytesMax / 2 ** 20;
   trace.emit('warn', 'tooManyWatches', { session: hex(watcher.session), watches: watches.count, limitMiB });
-  watcher.end();
+  watcher.end('tooManyWatches');
 }
 
 function change(

@@ -3,7 +3,7 @@
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { RequestGap } from '#api/traffic/requests.ts';
 import { isEventOperation, isFailure, isWriteOperation } from '#base/request-kinds.ts';
-import { eventExchange } from '#engine/observation/exchange.ts';
+import { type Exchange, eventExchange } from '#engine/observation/exchange.ts';
 import type { RequestOrigin } from '#engine/observation/traffic-report.ts';
 import { recordPeriodMsMax, type TrafficReport } from '#engine/observation/traffic-report.ts';
 import { requestsMessages as messages } from '#i18n/messages/requests.en.ts';
@@ -98,10 +98,10 @@ export class RequestLog {
   sessionEnded(session: ObservedSession): void {
     const { end } = session;
     if (end === null || end.kind === 'closed') return;
-    const detail = session.hasQuit ? 'programExited' : end.kind === 'invalidated' ? end.kind : null;
-    const entry = {
+    const reason = session.hasQuit ? 'programExited' : end.kind === 'invalidated' ? end.kind : null;
+    const entry: Exchange = {
       ...eventExchange('expireSession', 'sessionExpired', end.atMs),
-      ...(detail && { detail }),
+      ...(reason && { reason }),
     };
     this.#addRow(originOf(session), entry);
   }
@@ -122,7 +122,7 @@ export class RequestLog {
     for (const session of connected)
       this.#addRow(originOf(session), {
         ...eventExchange('disconnect', 'dropped', atMs),
-        detail: 'memberExited',
+        reason: 'memberExited',
       });
   }
 

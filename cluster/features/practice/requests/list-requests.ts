@@ -5,6 +5,7 @@ import type { ApiError } from '#api/errors.ts';
 import type { RequestGap, RequestRow } from '#api/traffic/requests.ts';
 import { ok, type Result } from '#base/result.ts';
 import type { Tally } from '#engine/observation/tallies.ts';
+import { endReasonMessages } from '#i18n/messages/end-reasons.en.ts';
 import { isTally, type Row, tallyOfRow } from '../client-history/request-rows.ts';
 import type { DescribeClient } from './describe-client.ts';
 import { fitting } from './page-size.ts';
@@ -51,11 +52,14 @@ export function viewOfRow(row: Row, describe: DescribeClient): RequestRow {
     ...figuresOf(tallyOfRow(row)),
   };
   if (isTally(entry)) return { ...common, isListed: false };
-  const { detail, xid, zxid, parts, partCount } = entry;
+  const { detail, reason, xid, zxid, parts, partCount } = entry;
   return {
     ...common,
     isListed: true,
     ...(detail !== undefined && { detail }),
+    ...(reason !== undefined && {
+      reason: typeof reason === 'string' ? endReasonMessages[reason] : endReasonMessages.words(reason),
+    }),
     ...(xid !== undefined && { xid }),
     ...(zxid !== undefined && { zxid: String(zxid) }),
     ...(parts !== undefined && { parts, partCount }),

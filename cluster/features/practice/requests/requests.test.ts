@@ -82,7 +82,7 @@ describe('the record', () => {
     const fromMs = scene.nowMs;
     const { rows, gaps } = await scene.wait(150).killLeader().ask('request.list', { client: '51' });
     expect(gaps).toMatchObject([{ kind: 'memberExited', member: 1, fromMs, toMs: fromMs + 150 }]);
-    expect(rows.at(-1)).toMatchObject({ operation: 'disconnect', detail: 'memberExited' });
+    expect(`${rows.at(-1)?.operation}: ${rows.at(-1)?.reason}`).toBe('disconnect: The member exited.');
   });
 });
 

@@ -2,7 +2,7 @@
 
 import { memo } from 'react';
 import type { RequestRow } from '#api/traffic/requests.ts';
-import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { type Column, DataTable } from '#renderer/ui/data-table.tsx';
 import { Message } from '#renderer/ui/message.tsx';
 import { ClientLink } from '../../shared/client-display/client-link.tsx';
@@ -105,10 +105,19 @@ function useColumns(): readonly Column<RequestLine>[] {
   }));
 }
 
-/** A row that is not listed says for how many requests it stands. */
+/** A row that is not listed says for how many requests it stands. The end of a connection has its reason here. */
 function Path({ row }: { readonly row: RequestRow }) {
   const t = useTranslate();
   const { clock, count } = useFormats();
+  const localize = useLocalize();
+  if (row.reason !== undefined) {
+    const text = localize(row.reason);
+    return (
+      <span title={text} className="block truncate text-xs text-ink-2">
+        {text}
+      </span>
+    );
+  }
   if (row.isListed) return <PathText path={row.path} />;
   return (
     <span className="flex items-center gap-1.5">

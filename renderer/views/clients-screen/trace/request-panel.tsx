@@ -153,11 +153,13 @@ function Details(props: {
 function Facts({ row }: { readonly row: RequestRow }) {
   const t = useTranslate();
   const { clock, duration, bytes } = useFormats();
+  const localize = useLocalize();
   const facts = [
     row.isListed
       ? clock(row.atMs)
       : t('requests.countedHelp', { count: row.count, from: clock(row.atMs), to: clock(row.untilMs) }),
     row.detail !== undefined && escapeControls(row.detail),
+    row.reason !== undefined && localize(row.reason),
     row.member !== null && t('common.member', { id: row.member }),
     row.durationMs > 0 && duration(row.durationMs),
     t('trace.sizes', { request: bytes(row.requestBytes), reply: bytes(row.replyBytes) }),

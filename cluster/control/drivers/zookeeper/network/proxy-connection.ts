@@ -43,8 +43,8 @@ export class ProxyConnection {
     if (filter !== undefined)
       source
         .on('data', (chunk) => filter.fromClient(chunk))
-        .once('end', () => filter.closed())
-        .once('close', () => filter.closed());
+        .once('end', () => filter.closed('closedByClient'))
+        .once('close', () => filter.closed('closedByClient'));
     this.#watch(source).on('data', this.#keepEarly);
     // The TCP handshake needs both directions.
     this.#signal(route.forward, () =>
@@ -56,6 +56,7 @@ export class ProxyConnection {
   reset(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
+    this.#filter?.closed('closedByServer');
     clearTimeout(this.#retryTimer);
     for (const stream of this.#streams) stream.close();
     for (const socket of [this.#source, this.#target]) {
@@ -120,7 +121,7 @@ export class ProxyConnection {
       },
       // A side that only finished sending may still expect a response.
       end: () => {
-        filter?.closed();
+        filter?.closed('closedByServer');
         if (from.destroyed) to.destroySoon();
         else to.end();
       },
