@@ -1,7 +1,9 @@
 /** The record of requests through the CLI. */
+
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { hexId } from '#base/ids.ts';
+import { clientFrameBytesMax } from '#base/limits.ts';
 import { repositoryRoot } from '#build/make.js';
 import { createZkClient } from '#client/client.ts';
 import { readEnsemble, runningInstance, sendCommand } from './testing/instance-console.ts';
@@ -58,11 +60,11 @@ it('shows what a client has done, under one name in every command', async () => 
 it('shows a request that is too large, and why the member has closed the connection', async () => {
   const instance = await home.up('--members', '1');
   const client = connect(instance.ready.connect);
-  expect((await client.create({ path: '/blob', data: Buffer.alloc(2_000_000) })).ok).toBe(false);
+  expect((await client.create({ path: '/blob', data: Buffer.alloc(clientFrameBytesMax) })).ok).toBe(false);
   await expect
     .poll(() => muster('requests --failed'))
     .toMatch(
-      /create +\/blob +NoReply .* 1\.9 MiB.*\n.*disconnect +Closed by the member: frame length 2000\d+ /,
+      /create +\/blob +NoReply .* 1(\.0)? MiB.*\n.*disconnect .*Closed by the member: frame length 1048\d+ /,
     );
 });
 

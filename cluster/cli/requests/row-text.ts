@@ -40,7 +40,7 @@ export function rowCells(row: RequestRow): readonly Cells[] {
       singleLine(client.name),
       String(member ?? '-'),
       operationText(row),
-      singleLine(path ?? row.reason ?? '-'),
+      singleLine(path ?? '-'),
       resultText(result, count) + period,
       isEventOperation(operation) ? '-' : shown(durationText(row.durationMs)),
       sizeText(row.requestBytes),
@@ -60,10 +60,14 @@ export function rowLines(
   { rows, gaps }: { readonly rows: readonly RequestRow[]; readonly gaps: readonly RequestGap[] },
   align: (cells: readonly Cells[]) => readonly string[],
 ): readonly string[] {
-  const cells = rows.flatMap((row) => rowCells(row).map((it) => ({ atMs: row.atMs, cells: it })));
+  const cells = rows.flatMap((row) => rowCells(row).map((it) => ({ row, cells: it })));
   const aligned = align(cells.map((it) => it.cells));
   return [
-    ...cells.map(({ atMs }, index) => ({ atMs, line: aligned[index] ?? '' })),
+    // A reason follows the columns, so that it does not widen them.
+    ...cells.map(({ row: { atMs, reason } }, index) => ({
+      atMs,
+      line: `${aligned[index]}${reason === undefined ? '' : `  ${singleLine(reason)}`}`,
+    })),
     ...gaps.map((gap) => ({ atMs: gap.fromMs, line: gapLine(gap) })),
   ]
     .sort((a, b) => a.atMs - b.atMs)
