@@ -209,13 +209,16 @@ function exchangeOf(request: PendingRequest, reply: Reply | null, nowMs: number)
   const decoded = decodeRequest(packet);
   const response = reply?.bytes.subarray(reply.at, reply.end) ?? null;
   const zxid = reply === null ? 0 : zxidAt(reply.bytes, reply.at + 4);
-  return {
-    ...(decoded.ok ? describeExchange(decoded.value.request, response) : describeUndecoded(packet, response)),
+  const described = decoded.ok
+    ? describeExchange(decoded.value.request, response)
+    : describeUndecoded(packet, response);
+  // Spreading the description into a literal takes several times as long as decoding the request.
+  const exchange = Object.assign(described, {
     atMs: received.atMs,
     durationMs: nowMs - received.atMs,
     requestBytes: size,
     replyBytes: reply?.size ?? 0,
     xid: int32At(bytes, start),
-    ...(zxid > 0 && { zxid }),
-  };
+  });
+  return zxid > 0 ? Object.assign(exchange, { zxid }) : exchange;
 }
