@@ -43,12 +43,11 @@ export interface ObserverHost {
   /** The watches or the number of writes of the connection have changed. Under load, that is reported later. */
   defer(connection: ConnectionObserver): void;
   refused(address: string, reason: EndReason): void;
+  addUnconfirmed(connection: ConnectionReport): void;
   /** A write of this epoch is being acknowledged. */
   acknowledged(epoch: number): void;
   /** Something has happened that must not be lost if the process is killed. */
   reportSoon(): void;
-  /** It must not be lost under a heavy load either. */
-  reportNow(): void;
 }
 
 /** Lets a test or a fault see each reply before the client does. */
@@ -82,8 +81,9 @@ type Phase =
   /** No byte has arrived, and then no complete connect request. */
   | { readonly kind: 'new' | 'framed'; readonly client: null }
   | { readonly kind: 'connecting'; readonly client: Client }
-  /** The client may have given up a slow handshake, so that connection is `open` only once it is used or has lasted. */
-  | { readonly kind: 'unconfirmed' | 'open'; readonly client: Session }
+  /** The client may have given up a reconnection or a slow handshake. It is `open` only once it is used or has lasted. */
+  | { readonly kind: 'unconfirmed'; readonly client: Session; readonly isSlow: boolean }
+  | { readonly kind: 'open'; readonly client: Session }
   /** It has no session of the ensemble, so only its requests are recorded. */
   | { readonly kind: 'readOnly'; readonly client: Client }
   | { readonly kind: 'closed'; readonly client: Session; readonly atMs: number; readonly heardAtMs: number }
@@ -197,7 +197,11 @@ export class ConnectionObserver {
     if (phase.kind === 'tls') this.#host.refused(this.#address, 'tls');
     if (this.#isFollowed && phase.client !== null && phase.client.requestedTimeoutMs !== renewalTimeoutMs)
       this.#record.closed(this.#unanswered(), this.#isClosing ? null : reason);
-    if (phase.kind === 'open') {
+    // A client that still had its end of the connection after a prompt handshake has got its session.
+    const wasUsable = phase.kind === 'unconfirmed' && !phase.isSlow && reason !== 'closedByClient';
+    if (phase.kind === 'unconfirmed' && !wasUsable)
+      this.#host.addUnconfirmed({ ...this.#describe(phase.client), closedAtMs: this.#host.nowMs() });
+    if (phase.kind === 'open' || wasUsable) {
       this.#phase = {
         kind: 'closed',
         client: phase.client,
@@ -258,9 +262,31 @@ export class ConnectionObserver {
     if (!hasChanged && waiting === this.#reportedWaiting) return null;
     this.#unreported = nothingUnreported();
     this.#reportedWaiting = waiting;
-    const { sessionId, password, role, openedAtMs, timeoutMs, requestedTimeoutMs } = phase.client;
     const watchChanges = this.#watches.takeChanges();
     const fired = this.#watches.takeFired();
+    return {
+      ...this.#describe(phase.client),
+      ...(phase.kind === 'closed' && { closedAtMs: phase.atMs, heardAtMs: phase.heardAtMs }),
+      waiting,
+      waited: this.#pending.takeWait(),
+      writes,
+      watchChanges: phase.client.role === 'application' ? watchChanges : [],
+      ...(fired.length > 0 && { fired }),
+      ...(this.#closingZxid !== null && { closingZxid: this.#closingZxid }),
+      lostReply,
+      ...(requests.length > 0 && { requests }),
+    };
+  }
+
+  /** The report of an open connection on which nothing has happened. */
+  #describe({
+    sessionId,
+    password,
+    role,
+    openedAtMs,
+    timeoutMs,
+    requestedTimeoutMs,
+  }: Session): ConnectionReport {
     return {
       session: sessionId,
       password,
@@ -270,19 +296,15 @@ export class ConnectionObserver {
       openedAtMs,
       timeoutMs,
       ...(requestedTimeoutMs > timeoutMs && { requestedTimeoutMs }),
-      closedAtMs: phase.kind === 'closed' ? phase.atMs : null,
-      ...(phase.kind === 'closed' && { heardAtMs: phase.heardAtMs }),
+      closedAtMs: null,
       cutAtMs: this.#cutAtMs,
       isClosing: this.#isClosing,
-      waiting,
-      waited: this.#pending.takeWait(),
-      writes,
+      waiting: null,
+      waited: null,
+      writes: 0,
       watches: this.#watches.summary,
-      watchChanges: role === 'application' ? watchChanges : [],
-      ...(fired.length > 0 && { fired }),
-      ...(this.#closingZxid !== null && { closingZxid: this.#closingZxid }),
-      lostReply,
-      ...(requests.length > 0 && { requests }),
+      watchChanges: [],
+      lostReply: null,
     };
   }
 
@@ -366,26 +388,25 @@ export class ConnectionObserver {
     }
     const { session, timeoutMs } = hello.value;
     const openedAtMs = this.#host.nowMs();
-    const isUnconfirmed =
-      this.#pending.oldest === null && openedAtMs - this.#arrival.fromMs >= slowHandshakeMs;
-    this.#phase = {
-      kind: isUnconfirmed ? 'unconfirmed' : 'open',
-      client: {
-        role: client.role,
-        requestedTimeoutMs: client.requestedTimeoutMs,
-        sessionId: String(exactSessionIdOf(session)),
-        password: Uint8Array.from(session.password),
-        bytes: Uint8Array.from(session.id),
-        at: 0,
-        openedAtMs,
-        timeoutMs,
-      },
+    const opened = {
+      role: client.role,
+      requestedTimeoutMs: client.requestedTimeoutMs,
+      sessionId: String(exactSessionIdOf(session)),
+      password: Uint8Array.from(session.password),
+      bytes: Uint8Array.from(session.id),
+      at: 0,
+      openedAtMs,
+      timeoutMs,
     };
+    const isSlow = openedAtMs - this.#arrival.fromMs >= slowHandshakeMs;
+    const isResumed = client.sessionId !== null;
+    const isUnconfirmed = this.#pending.oldest === null && (isSlow || isResumed);
+    this.#phase = isUnconfirmed
+      ? { kind: 'unconfirmed', client: opened, isSlow }
+      : { kind: 'open', client: opened };
     this.#host.activate(this);
-    if (isUnconfirmed) return;
-    this.#changed();
-    // Many clients return together, and an account counts each.
-    if (client.sessionId !== null) this.#host.reportNow();
+    if (isResumed) this.#host.addUnconfirmed(this.#describe(opened));
+    if (!isUnconfirmed) this.#changed();
   }
 
   #isWithheld(

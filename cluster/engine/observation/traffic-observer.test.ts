@@ -158,8 +158,12 @@ it('reports the first write of an epoch, and the first after a pause, at once wh
   expect([...beforePause, await isPrompt(2)]).toEqual([true, false, true, false, true]);
 });
 
-it('reports a reconnection at once while it batches', async () => {
-  const { traffic, reports } = connect();
+it.each([
+  { after: 'closedByClient', unconfirmed: [null, 1_000], confirmed: [] },
+  { after: 'closedAll', unconfirmed: [null], confirmed: [1_000] },
+  { after: 'time', unconfirmed: [null], confirmed: [null] },
+] as const)('announces a reconnection at once while it batches, and settles it after $after', async (row) => {
+  const { traffic, reports, clock } = connect();
   for (let count = 0; count < 100; count += 1) traffic.reportSoon();
   await Promise.resolve();
   const session = { id: Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 8), password: new Uint8Array(16) };
@@ -170,7 +174,17 @@ it('reports a reconnection at once while it batches', async () => {
     encodeConnectResponse({ timeoutMs: 4_000, sessionId: sessionId(8), password, readOnly: false }),
   );
   await Promise.resolve();
-  expect(reports.at(-1)).toMatchObject({ isBatching: true, connections: [{ session: '8' }] });
+  expect(reports.at(-1)).toMatchObject({
+    isBatching: true,
+    connections: [],
+    unconfirmed: [{ session: '8' }],
+  });
+  if (row.after !== 'time') resumed.closed(row.after);
+  clock.nowMs += 1_000;
+  traffic.flush();
+  const closes = (list: 'connections' | 'unconfirmed') =>
+    reports.flatMap((it) => it[list] ?? []).flatMap((it) => (it.session === '8' ? [it.closedAtMs] : []));
+  expect([closes('unconfirmed'), closes('connections')]).toEqual([row.unconfirmed, row.confirmed]);
 });
 
 it('reports an idle connection that has outlasted its slow handshake', () => {

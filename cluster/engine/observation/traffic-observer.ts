@@ -9,7 +9,13 @@ import { ConnectionObserver, type ObserverHost } from './connection-observer.ts'
 import { eventExchange } from './exchange.ts';
 import { ConnectionRequests, RequestRecorder } from './request-recorder.ts';
 import { StageRecorder } from './stage-recorder.ts';
-import { type LogChange, recordPeriodMsMax, type TrafficReport, type WaitStart } from './traffic-report.ts';
+import {
+  type ConnectionReport,
+  type LogChange,
+  recordPeriodMsMax,
+  type TrafficReport,
+  type WaitStart,
+} from './traffic-report.ts';
 import { WriteRecorder } from './write-records.ts';
 
 const batchMs = 200;
@@ -37,6 +43,7 @@ export class TrafficObserver implements ObserverHost {
   readonly #active = new Set<ConnectionObserver>();
   readonly #deferred = new Set<ConnectionObserver>();
   #logChanges: LogChange[] = [];
+  #unconfirmed: ConnectionReport[] = [];
   #periodStartMs = 0;
   #changes = 0;
   #isBatching = false;
@@ -112,6 +119,12 @@ export class TrafficObserver implements ObserverHost {
     return { fromMs: isUpperBound ? this.#tickedAtMs : nowMs, isUpperBound };
   }
 
+  /** Many clients return together and an account counts each, so this never waits for a batch. */
+  addUnconfirmed(connection: ConnectionReport): void {
+    this.#unconfirmed.push(connection);
+    this.#reportNow();
+  }
+
   activate(connection: ConnectionObserver): void {
     this.#active.add(connection);
   }
@@ -126,15 +139,15 @@ export class TrafficObserver implements ObserverHost {
     this.#hasWritten = true;
     if (epoch === this.#epoch) return;
     this.#epoch = epoch;
-    this.reportNow();
+    this.#reportNow();
   }
 
   reportSoon(): void {
     this.#changes += 1;
-    if (!this.#isBatching) this.reportNow();
+    if (!this.#isBatching) this.#reportNow();
   }
 
-  reportNow(): void {
+  #reportNow(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
     // A member writes to its sockets at the end of the event loop turn, which is later than this.
@@ -161,7 +174,8 @@ export class TrafficObserver implements ObserverHost {
   flush(record?: TrafficReport['record']): void {
     const report = this.#report(record);
     const count = report.connections.length + report.logChanges.length + report.writes.length;
-    if (count === 0 && record === undefined && report.isBatching === this.#wasBatching) return;
+    const isEmpty = count === 0 && record === undefined && report.unconfirmed === undefined;
+    if (isEmpty && report.isBatching === this.#wasBatching) return;
     this.#wasBatching = report.isBatching;
     const { send, afterReplies } = this.#options;
     if (afterReplies === undefined || report.writes.length === 0) {
@@ -191,6 +205,7 @@ export class TrafficObserver implements ObserverHost {
       member: this.#options.member,
       atMs,
       connections,
+      ...(this.#unconfirmed.length > 0 && { unconfirmed: this.#unconfirmed.splice(0) }),
       writes: this.writes.take(),
       logChanges: this.#logChanges.splice(0),
       isBatching: this.#isBatching,

@@ -98,6 +98,8 @@ export interface TrafficReport {
   readonly member: number;
   readonly atMs: number;
   readonly connections: readonly ConnectionReport[];
+  /** The reconnections whose clients may have given them up. One that comes again with `closedAtMs` was given up. */
+  readonly unconfirmed?: readonly ConnectionReport[];
   /** The acknowledged writes, in the format of `write-records.ts`. */
   readonly writes: Uint8Array;
   readonly logChanges: readonly LogChange[];

@@ -36,6 +36,22 @@ describe('the account of the clients', () => {
     expect(scene.account?.clients.map(({ reconnections }) => reconnections)).toEqual([count]);
   });
 
+  it.each([
+    { fate: 'given up', reconnections: 1, lastMember: 3 },
+    { fate: 'followed by another', reconnections: 2, lastMember: 3 },
+    { fate: 'confirmed', reconnections: 1, lastMember: 2 },
+    { fate: 'ended by a kill', reconnections: 1, lastMember: 2 },
+  ])('counts $reconnections if an unconfirmed reconnection is $fate', ({ fate, ...expected }) => {
+    const scene = new Scene().client(1, 1).killLeader().wait(100);
+    const second = { address: 'second', openedAtMs: scene.nowMs };
+    scene.client(1, 2, { ...second, isUnconfirmed: true }).wait(10);
+    if (fate === 'given up') scene.client(1, 2, { ...second, closedAtMs: scene.nowMs, isUnconfirmed: true });
+    if (fate === 'confirmed') scene.client(1, 2, second);
+    else if (fate !== 'ended by a kill') scene.client(1, 3, { address: 'third', openedAtMs: scene.nowMs });
+    scene.event('memberKilled', 2);
+    expect(scene.account?.clients).toMatchObject([expected]);
+  });
+
   it("gives the move and the wait of a client, and leaves out an idle one and the console's", async () => {
     const scene = new Scene().client(1, 1).client(2, 3).client(3, 1, { role: 'console' }).killLeader();
     expect(String(scene.account?.summary.clients)).toContain('1 client is without service');

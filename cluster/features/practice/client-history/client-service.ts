@@ -122,6 +122,8 @@ export class ClientService {
   }
 
   memberExited(member: number, atMs: number): void {
+    // The proxy of a ZooKeeper server outlives it.
+    if (this.#view?.engine !== 'zookeeper') this.sessions.confirmAll(member);
     const connected = this.sessions.live.filter(
       (it) => it.member === member && it.connection.closedAtMs === null,
     );

@@ -11,6 +11,7 @@ import { type Ephemeral, EphemeralOwners } from './ephemeral-owners.ts';
 import { FiredWatches } from './fired-watches.ts';
 import { hasMissedPromotion } from './lock-holders.ts';
 import type { ObservedSession } from './observed-client.ts';
+import { UnconfirmedConnections } from './unconfirmed-connections.ts';
 
 /** The limit applies to the expired and to the closed sessions separately, so that neither displaces the other. */
 export const endedSessionsMax = 1_000;
@@ -62,6 +63,7 @@ export class SessionHistory {
   readonly #live = new Map<string, ObservedSession>();
   readonly #closed = new Map<string, ObservedSession>();
   readonly #expired = new Map<string, ObservedSession>();
+  readonly #unconfirmed = new UnconfirmedConnections();
 
   constructor(options: HistoryOptions) {
     this.#options = options;
@@ -82,8 +84,14 @@ export class SessionHistory {
   readonly identify: IdentifySession = (id) =>
     this.get(id) ?? { name: messages.application({ id: hexId(id) }), role: 'application' };
 
-  add({ member, atMs, connections, writes }: TrafficReport): void {
-    const sessions = connections.map((connection) => this.#update(connection, { member, atMs }));
+  add(report: TrafficReport): void {
+    const { member, atMs, connections, writes } = report;
+    this.#unconfirmed.add(report);
+    const sessions = connections.map((connection) => {
+      for (const earlier of this.#unconfirmed.takeBefore(member, connection))
+        this.#update(earlier.connection, earlier);
+      return this.#update(connection, { member, atMs });
+    });
     this.#applyWrites(writes, { atMs, isAcknowledged: true });
     for (const { lostReply } of connections)
       if (lostReply !== null) this.#applyWrites(lostReply, { atMs, isAcknowledged: false });
@@ -129,6 +137,11 @@ export class SessionHistory {
     this.#options.interrupted({ session, fromMs: session.cutAtMs, toMs, isUpperBound: false, move: null });
     session.cutAtMs = null;
     session.unserved = session.connection.waiting;
+  }
+
+  /** Call when the member can no longer confirm its reconnections. */
+  confirmAll(member: number): void {
+    for (const it of this.#unconfirmed.takeOf(member)) this.#update(it.connection, it);
   }
 
   /** A process that was killed cannot report that its connections have closed. */

@@ -197,7 +197,11 @@ export class Scene {
     return this;
   }
 
-  client(session: number, member: number, state: Partial<ConnectionReport> = {}): this {
+  client(
+    session: number,
+    member: number,
+    { isUnconfirmed = false, ...state }: Partial<ConnectionReport> & { isUnconfirmed?: boolean } = {},
+  ): this {
     const idle = {
       waiting: null,
       waited: null,
@@ -216,10 +220,8 @@ export class Scene {
       cutAtMs: null,
       isClosing: false,
     };
-    return this.traffic({
-      member,
-      connections: [{ session: String(session), role: 'application', ...open, ...idle, ...state }],
-    });
+    const reports = [{ session: String(session), role: 'application' as const, ...open, ...idle, ...state }];
+    return this.traffic({ member, ...(isUnconfirmed ? { unconfirmed: reports } : { connections: reports }) });
   }
 
   /** Acknowledges writes. */
