@@ -181,6 +181,7 @@ export class AccountService {
   readonly lossRecord: LossRecord = {
     isOwn: (origin) => this.#effects.lossRecord.isOwn(origin),
     preview: (kept, changed) => this.#effects.lossRecord.preview(kept, changed),
+    beginMerge: () => this.#effects.lossRecord.beginMerge(),
     installed: (kept, resumesAt) => this.#effects.lossRecord.installed(kept, resumesAt),
   };
 

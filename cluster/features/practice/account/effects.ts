@@ -211,6 +211,7 @@ export class Effects {
   readonly lossRecord: LossRecord = {
     isOwn: (origin) => this.#losses.histories.isOwn(origin),
     preview: (kept, changed) => this.#losses.preview(this.#failures.open()?.data ?? null, kept, changed),
+    beginMerge: () => this.#losses.beginMerge(),
     installed: (kept, resumesAt) => {
       const data = this.#failures.all().at(-1)?.data ?? new DataOutcome();
       this.#losses.installed(data, kept, resumesAt);

@@ -14,7 +14,7 @@ import {
   type RecordedOperation,
 } from '../client-history/acknowledged-writes.ts';
 import type { ClientService } from '../client-history/client-service.ts';
-import { type ChangedZnodes, Histories, type KeptState } from '../client-history/histories.ts';
+import { type ChangedZnodes, Histories, type KeptState, type Merge } from '../client-history/histories.ts';
 import { listWrites } from '../client-history/list-writes.ts';
 import type { AccountSource } from './account-source.ts';
 import type { DataOutcome } from './data-outcome.ts';
@@ -128,6 +128,13 @@ export class LossCheck {
     data.doubt = this.#doubtAbout(kept, this.histories.gapsAfter(kept, end)) ?? data.doubt;
     this.#checked = null;
     this.#change(data, [], () => this.histories.installed(kept, end));
+  }
+
+  beginMerge(): (merge: Merge) => void {
+    const { writes, replacedAtMs } = this.#clients;
+    const highestZxid = () => writes.highestZxid({ fromMs: replacedAtMs, toMs: unbounded });
+    const below = highestZxid() + 1;
+    return (merge) => this.histories.merged(merge, { below, toMs: this.#source.nowMs() }, highestZxid());
   }
 
   /** Why a history with these gaps may lack writes that are not in the record. */

@@ -150,6 +150,50 @@ describe('the list after a decision', () => {
   });
 });
 
+it('leaves out what a restore of some znodes has undone, until another brings it back', () => {
+  const step = fc.tuple(
+    fc.constantFrom('write', 'backup', 'merge'),
+    fc.nat(),
+    fc.integer({ min: 1, max: 7 }),
+  );
+  fc.assert(
+    fc.property(fc.array(step, { maxLength: 25, size: 'max' }), (steps) => {
+      const scene = new Scene().client(7, 1).client(8, 1);
+      const { lossRecord } = scene.service;
+      const paths = ['/a', '/b', '/c'];
+      let counter = 0;
+      /** The writes of session 7 on which the state of the tree is built. */
+      let tree: readonly { readonly path: string; readonly zxid: number }[] = [];
+      const backups = [{ zxid: zxidOf(0), tree }];
+      for (const [kind, choice, bits] of steps) {
+        const path = paths[choice % paths.length] ?? '';
+        const backup = backups[choice % backups.length] ?? { zxid: 0, tree };
+        if (kind === 'backup') backups.push({ zxid: zxidOf(counter), tree });
+        else if (kind === 'write') {
+          scene.write([{ session: 7, counter: ++counter, path }]);
+          tree = [...tree, { path, zxid: zxidOf(counter) }];
+        } else {
+          const changed = new Set(paths.filter((_, index) => bits & (1 << index)));
+          const merged = lossRecord.beginMerge();
+          for (const path of changed) scene.write([{ session: 8, counter: ++counter, path }]);
+          merged({ kept: { zxid: backup.zxid }, paths: changed, beforeZxid: 0 });
+          tree = [
+            ...tree.filter((it) => !changed.has(it.path)),
+            ...backup.tree.filter((it) => changed.has(it.path)),
+          ];
+        }
+        for (const { zxid, tree: kept } of backups) {
+          const listed = lossRecord.preview({ zxid }).operations.filter(({ session }) => session === '7');
+          expect(listed.map((it) => Number(it.zxid))).toEqual(
+            tree.flatMap((it) => (kept.includes(it) ? [] : it.zxid)).sort((a, b) => a - b),
+          );
+        }
+      }
+    }),
+    { numRuns: sampleSize({ quick: 40, full: 500 }) },
+  );
+});
+
 it('dates the end of a session by the recovery that has ended it', async () => {
   const scene = outage().wait(5_000);
   const startedAtMs = scene.event('recoveryStarted', 1).nowMs;

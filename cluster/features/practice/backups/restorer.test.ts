@@ -65,7 +65,12 @@ function createRestorer(script: (readonly JobMessage[])[]) {
     event: (event) => events.push(event),
     duringRestore: (restore) => restore(),
     onRollback: () => undefined,
-    losses: { isOwn: () => true, preview: () => noLoss, installed: () => () => noLoss },
+    losses: {
+      isOwn: () => true,
+      preview: () => noLoss,
+      installed: () => () => noLoss,
+      beginMerge: () => () => undefined,
+    },
   });
   return { restorer, events };
 }

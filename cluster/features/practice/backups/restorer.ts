@@ -85,7 +85,19 @@ export class Restorer {
 
   async restore(request: RestoreRequest): Outcome<RestoreOutcome> {
     const spec = await this.#resolve(request);
-    return spec.ok ? this.#execute({ ...spec.value, isRestore: true }, request) : spec;
+    if (!spec.ok) return spec;
+    const { source, part } = spec.value;
+    if (source === null || part === null) return this.#execute({ ...spec.value, isRestore: true }, request);
+    const merged = this.#options.losses.beginMerge();
+    const done = await this.#execute({ ...spec.value, isRestore: true }, request);
+    if (!done.ok) return done;
+    const { paths } = changedZnodes(done.value.difference);
+    merged({
+      kept: await this.#stateOf(source, undefined),
+      paths,
+      beforeZxid: Number(done.value.beforeZxid),
+    });
+    return done;
   }
 
   planImport(request: ImportRequest): Outcome<RestorePlan> {

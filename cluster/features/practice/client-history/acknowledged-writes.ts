@@ -27,6 +27,8 @@ export interface HistoryGap {
   readonly toMs: number;
   /** Only the writes that this member has acknowledged are missing. */
   readonly member?: number;
+  /** Only the writes to these paths are missing, because a restore has changed a part of the tree. */
+  readonly covers?: (path: string) => boolean;
   /** Servers that had lost their files have used the same zxids again since `toMs`. */
   readonly isFork?: true;
 }
@@ -138,7 +140,8 @@ export function* operationsWithin(
   if (included.length === 0) return;
   for (const write = new WriteCursor(writes); write.next(); ) {
     const { zxid } = write;
-    const contains = ({ after, below }: HistoryGap) => zxid > after && zxid < below;
+    const contains = ({ after, below, covers }: HistoryGap) =>
+      zxid > after && zxid < below && (covers?.(write.path) ?? true);
     if (included.some(contains) && !excluded.some(contains)) yield { write, atMs };
   }
 }

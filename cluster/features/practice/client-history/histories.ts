@@ -36,6 +36,13 @@ export interface ChangedZnodes {
   readonly isComplete: boolean;
 }
 
+/** A restore has given the `paths` their state in `kept`. */
+export interface Merge extends Pick<ChangedZnodes, 'paths'> {
+  readonly kept: KeptState;
+  /** The last transaction in the backup that preceded it, or 0. */
+  readonly beforeZxid: number;
+}
+
 /** What the services that replace data need from the record of the clients. */
 export interface LossRecord {
   isOwn(origin: Origin): boolean;
@@ -46,6 +53,8 @@ export interface LossRecord {
    * The result reads the lost writes, to which a late report of a member can still add.
    */
   installed(kept: KeptState, resumesAt: number | null): () => LostWrites;
+  /** Call before a restore of a subtree, and call the result once it has succeeded. */
+  beginMerge(): (merge: Merge) => void;
 }
 
 export class Histories {
@@ -100,6 +109,23 @@ export class Histories {
   installed(kept: KeptState, end: Pick<HistoryGap, 'below' | 'toMs'>): void {
     this.#add(end.below === unbounded ? kept.zxid + 1 : end.below, this.gapsAfter(kept, end));
     if (kept.origin !== undefined) this.#earlierIds.add(kept.origin.present);
+  }
+
+  /** The restore has written with zxids from `end.below` up to `lastZxid`. */
+  merged(
+    { kept, paths, beforeZxid }: Merge,
+    end: Pick<HistoryGap, 'below' | 'toMs'>,
+    lastZxid: number,
+  ): void {
+    const restricted = (gaps: readonly HistoryGap[], isChanged: boolean) =>
+      gaps.map((gap) => ({
+        ...gap,
+        covers: (path: string) => paths.has(path) === isChanged && (gap.covers?.(path) ?? true),
+      }));
+    this.#add(Math.max(lastZxid, end.below, beforeZxid + 1), [
+      ...restricted(this.gapsAfter(kept, end), true),
+      ...restricted(this.presentGaps, false),
+    ]);
   }
 
   isOwn({ cluster, present }: Origin): boolean {
