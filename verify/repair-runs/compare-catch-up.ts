@@ -1,7 +1,11 @@
 /** Compares the entries that a restarted member is said to have missed with its files and the leader's log. */
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { CommandInput, CommandName, CommandOutput } from '#api/commands.ts';
 import { clipRanges, countIndexes } from '#api/history/log-ranges.ts';
+
+const waitMs = 250;
+const waitsMax = 40;
 
 export type Send = <Name extends CommandName>(
   name: Name,
@@ -37,6 +41,14 @@ export async function measureCatchUp(send: Send, member: number): Promise<(() =>
   };
   const [least, before] = [await missing(), await counted('received|had missed')];
   return async () => {
+    // The logs of ZooKeeper servers are read in the background, and the account says so meanwhile.
+    const isChanging = async () => (await send('account.list', { run: null })).at(-1)?.account.isChanging;
+    for (
+      let waits = 0;
+      waits < waitsMax && (await counted('received|had missed')) === before && (await isChanging());
+      waits += 1
+    )
+      await sleep(waitMs);
     const reported = (await counted('received|had missed')) - before;
     const most = (await missing()) + (await counted('discarded'));
     const line = `member ${member} missed ${reported} entries, and ${least} to ${most} according to the files`;

@@ -83,8 +83,10 @@ export class ClientLanes {
         this.#forgottenUntilMs = Math.max(this.#forgottenUntilMs, affectedUntilMs ?? this.#forgottenUntilMs);
       }
     }
-    for (const [{ end }, paths] of [...sessions].sort(([a], [b]) => (a.end?.atMs ?? 0) - (b.end?.atMs ?? 0)))
-      for (const path of paths) this.locks.set(path, null, end?.atMs ?? 0);
+    for (const [{ id, end }, paths] of [...sessions].sort(
+      ([a], [b]) => (a.end?.atMs ?? 0) - (b.end?.atMs ?? 0),
+    ))
+      for (const path of paths) this.locks.release(path, id, end?.atMs ?? 0);
   }
 
   /** When the last client whose session has expired in the range has opened a new one soon after, or 0. */

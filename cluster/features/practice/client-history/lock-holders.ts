@@ -20,9 +20,14 @@ export interface LockPlace {
 export const hasMissedPromotion = (promotedAtMs: number | null, unservedFromMs: number): boolean =>
   promotedAtMs !== null && promotedAtMs > unservedFromMs + notableWaitMs;
 
+interface Contender {
+  readonly session: string;
+  readonly sinceMs: number;
+}
+
 export class LockHolders {
-  /** The session of each contender, by the lock's path and the znode's name. `EphemeralOwners` limits their number. */
-  readonly #queues = new Map<string, Map<string, string>>();
+  /** The contenders, by the lock's path and the znode's name. `EphemeralOwners` limits their number. */
+  readonly #queues = new Map<string, Map<string, Contender>>();
   /** The places of each session, by the lock's path. */
   readonly #locks = new Map<string, Map<string, LockPlace>>();
   /** The time of the last change of each queue that has not been evaluated, and the sessions that have left it. */
@@ -37,16 +42,22 @@ export class LockHolders {
   set(path: string, session: string | null, atMs: number): void {
     const lock = parentPath(path);
     const known = this.#queues.get(lock);
-    const previous = known?.get(nameOf(path));
+    const previous = known?.get(nameOf(path))?.session;
     if (session === null ? previous === undefined : !isContender(path)) return;
-    const queue = known ?? new Map<string, string>();
+    const queue = known ?? new Map<string, Contender>();
     this.#queues.set(lock, queue);
     if (session === null) queue.delete(nameOf(path));
-    else queue.set(nameOf(path), session);
+    else queue.set(nameOf(path), { session, sinceMs: atMs });
     const left = this.#changed.get(lock)?.left ?? new Set();
     if (previous !== undefined) left.add(previous);
     this.#changed.set(lock, { atMs, left });
     if (queue.size <= promptContendersMax) this.#evaluate(lock);
+  }
+
+  /** After a recovery, a new session can have created the same znode before the end of the old one is found. */
+  release(path: string, session: string, atMs: number): void {
+    if (this.#queues.get(parentPath(path))?.get(nameOf(path))?.session === session)
+      this.set(path, null, atMs);
   }
 
   promotedAtMs(session: string, lock: string): number | null {
@@ -59,14 +70,18 @@ export class LockHolders {
   }
 
   #evaluate(lock: string): void {
-    const { atMs = 0, left = [] } = this.#changed.get(lock) ?? {};
-    const queue = this.#queues.get(lock) ?? new Map<string, string>();
+    const { atMs: changedAtMs = 0, left = [] } = this.#changed.get(lock) ?? {};
+    const queue = this.#queues.get(lock) ?? new Map<string, Contender>();
     this.#changed.delete(lock);
     if (queue.size === 0) this.#queues.delete(lock);
     const order = lockQueue(lock, [...queue.keys()]);
-    const holders = new Set(order?.contenders.slice(0, order.holders).map((name) => queue.get(name)));
-    const queued = new Set(queue.values());
-    for (const session of new Set([...left, ...queued])) {
+    const holders = new Set(
+      order?.contenders.slice(0, order.holders).map((name) => queue.get(name)?.session),
+    );
+    const queued = new Map([...queue.values()].map(({ session, sinceMs }) => [session, sinceMs]));
+    for (const session of new Set([...left, ...queued.keys()])) {
+      // The end of a predecessor can be dated before the session has joined the queue.
+      const atMs = Math.max(changedAtMs, queued.get(session) ?? 0);
       const locks = this.#locks.get(session) ?? new Map<string, LockPlace>();
       const isHeld = queued.has(session) ? holders.has(session) : undefined;
       if (locks.get(lock)?.isHeld === isHeld) continue;
