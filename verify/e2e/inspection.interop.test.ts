@@ -77,7 +77,7 @@ for (const engine of engineNames) {
           count: 10,
           only: [session, '7'],
         });
-        expect(sessions.map(({ name }) => String(name))).toEqual(['Contender for kazoo/mutex']);
+        expect(sessions.map(({ name }) => String(name))).toEqual(['b']);
         expect(await output('session', 'list', ...remote())).toMatch(/\w: Holder of kazoo\/mutex/);
         expect(await output('watches', path, ...remote())).toContain(hexId(session));
         expect(await output('session', 'show', session, ...remote())).toContain(path);
