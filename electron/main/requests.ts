@@ -38,8 +38,8 @@ const inputSchemas: { readonly [Name in DesktopRequestName]: z.ZodType<DesktopRe
           isEnabled: z.boolean(),
         }),
       )
-      // The limit of the sidebar.
-      .max(10),
+      // This only bounds the menu. The sidebar has fewer screens.
+      .max(30),
   }),
   choosePath: z.strictObject({
     kind: z.enum(['file', 'folder', 'save']),
