@@ -2,6 +2,7 @@
 
 import { int32At } from '#base/frames.ts';
 import { type EndReason, isFailure, type OperationName } from '#base/request-kinds.ts';
+import { decodeUtf8 } from '#base/utf8.ts';
 import type { CreateMode } from '#engine/store/records.ts';
 import type { ClientRequest } from '#engine/store/requests.ts';
 import { opcodes } from '#engine/store/wire/opcodes.ts';
@@ -101,8 +102,9 @@ export function describeUndecoded(packet: Uint8Array, reply: Uint8Array | null):
   if (operation === 'unsupported' || operation === 'setWatches') return described;
   // The path follows the header of the request, and in a `multi` also that of the first operation.
   const rest = packet.subarray(operation === 'multi' || operation === 'multiRead' ? 17 : 8);
-  const path = decodeFrame(rest, (reader) => reader.readString());
-  return path.ok ? { ...described, path: path.value } : described;
+  const pathEnd = 4 + int32At(rest, 0);
+  const hasPath = pathEnd > 4 && pathEnd <= rest.length;
+  return hasPath ? { ...described, path: decodeUtf8(rest.subarray(4, pathEnd)) } : described;
 }
 
 /** Whether `describeExchange` gives a failure. Only the reply to a `multiRead` must be decoded to know that. */
