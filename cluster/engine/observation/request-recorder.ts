@@ -5,6 +5,7 @@
 
 import { int32At } from '#base/frames.ts';
 import { isFailure } from '#base/request-kinds.ts';
+import { zkErrorCodes } from '#engine/store/errors.ts';
 import { opcodes } from '#engine/store/wire/opcodes.ts';
 import { decodeRequest } from '#engine/store/wire/request.ts';
 import {
@@ -206,10 +207,12 @@ const lifecycle: ReadonlySet<Exchange['operation']> = new Set([
 function exchangeOf(request: PendingRequest, reply: Reply | null, nowMs: number): Exchange {
   const { bytes, start, end, received, size } = request;
   const packet = bytes.subarray(start, end);
-  const decoded = decodeRequest(packet);
+  // Decoding a malformed request throws, which is too slow for a flood of them.
+  const isMalformed = reply !== null && errorCodeOf(reply) === zkErrorCodes.marshallingError;
+  const decoded = isMalformed ? null : decodeRequest(packet);
   const response = reply?.bytes.subarray(reply.at, reply.end) ?? null;
   const zxid = reply === null ? 0 : zxidAt(reply.bytes, reply.at + 4);
-  const described = decoded.ok
+  const described = decoded?.ok
     ? describeExchange(decoded.value.request, response)
     : describeUndecoded(packet, response);
   // Spreading the description into a literal takes several times as long as decoding the request.
