@@ -1,3 +1,5 @@
+/** The two sides of a client connection, between the network and the replica. */
+
 import type { EndReason } from '#base/request-kinds.ts';
 
 /** The replica's interface to one client connection. */
