@@ -81,7 +81,7 @@ type Phase =
   /** No byte has arrived, and then no complete connect request. */
   | { readonly kind: 'new' | 'framed'; readonly client: null }
   | { readonly kind: 'connecting'; readonly client: Client }
-  /** The client may have given up a reconnection or a slow handshake. It is `open` only once it is used or has lasted. */
+  /** The client may have abandoned the handshake. The first request, or `confirmationMs` without a close, confirms it. */
   | { readonly kind: 'unconfirmed'; readonly client: Session; readonly isSlow: boolean }
   | { readonly kind: 'open'; readonly client: Session }
   /** It has no session of the ensemble, so only its requests are recorded. */
@@ -197,7 +197,7 @@ export class ConnectionObserver {
     if (phase.kind === 'tls') this.#host.refused(this.#address, 'tls');
     if (this.#isFollowed && phase.client !== null && phase.client.requestedTimeoutMs !== renewalTimeoutMs)
       this.#record.closed(this.#unanswered(), this.#isClosing ? null : reason);
-    // A client that still had its end of the connection after a prompt handshake has got its session.
+    // If the server closes the connection after a fast handshake, the client is assumed to have received the response.
     const wasUsable = phase.kind === 'unconfirmed' && !phase.isSlow && reason !== 'closedByClient';
     if (phase.kind === 'unconfirmed' && !wasUsable)
       this.#host.addUnconfirmed({ ...this.#describe(phase.client), closedAtMs: this.#host.nowMs() });

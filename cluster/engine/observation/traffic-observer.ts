@@ -119,7 +119,7 @@ export class TrafficObserver implements ObserverHost {
     return { fromMs: isUpperBound ? this.#tickedAtMs : nowMs, isUpperBound };
   }
 
-  /** Many clients return together and an account counts each, so this never waits for a batch. */
+  /** This report is never batched, so that it is not lost if the member is killed. */
   addUnconfirmed(connection: ConnectionReport): void {
     this.#unconfirmed.push(connection);
     this.#reportNow();

@@ -98,7 +98,7 @@ export interface TrafficReport {
   readonly member: number;
   readonly atMs: number;
   readonly connections: readonly ConnectionReport[];
-  /** The reconnections whose clients may have given them up. One that comes again with `closedAtMs` was given up. */
+  /** Reconnections that are not confirmed yet. A second report with `closedAtMs` withdraws one. */
   readonly unconfirmed?: readonly ConnectionReport[];
   /** The acknowledged writes, in the format of `write-records.ts`. */
   readonly writes: Uint8Array;

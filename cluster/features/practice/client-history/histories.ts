@@ -53,7 +53,7 @@ export interface LossRecord {
    * The result reads the lost writes, to which a late report of a member can still add.
    */
   installed(kept: KeptState, resumesAt: number | null): () => LostWrites;
-  /** Call before a restore of a subtree, and call the result once it has succeeded. */
+  /** Call this before a subtree is restored. Call the returned function when the restore has succeeded. */
   beginMerge(): (merge: Merge) => void;
 }
 

@@ -105,7 +105,7 @@ function useColumns(): readonly Column<RequestLine>[] {
   }));
 }
 
-/** A row that is not listed says for how many requests it stands. The end of a connection has its reason here. */
+/** Shows the path, with the number of requests in a counted row, or the reason why a connection was closed. */
 function Path({ row }: { readonly row: RequestRow }) {
   const t = useTranslate();
   const { clock, count } = useFormats();
