@@ -23,6 +23,8 @@ export const lostWritesMessages = defineMessages('lostWrites', {
 
   stillServing: 'The ensemble is serving, so writes that follow this list can be lost too.',
   unknownOrigin: 'The file does not say which ensemble it comes from, so it may also lack earlier writes.',
+  partlyRestored:
+    'Muster does not know which writes an earlier restore of a subtree has undone, so it lists none of the writes that the restore could have undone.',
   tooManyZnodes: 'The restore changes more znodes than its preview lists, and their writes are not counted.',
   unobservedClients:
     "ZooKeeper had sessions that Muster did not see, such as those of clients at a server's own port.",

@@ -15,6 +15,7 @@ export const lostWrites: Translation<typeof lostWritesMessages> = {
 
   stillServing: '集群仍在提供服务，因此在此列表之后的写入也可能丢失。',
   unknownOrigin: '该文件没有说明它来自哪个集群，因此它也可能缺少更早的写入。',
+  partlyRestored: 'Muster 不知道先前的子树恢复撤销了哪些写入，因此不列出该恢复可能已撤销的写入。',
   tooManyZnodes: '还原要更改的 znode 多于预览所列的数量，其余 znode 的写入未计入。',
   unobservedClients: 'ZooKeeper 上有 Muster 未观察到的会话，例如直接连接服务器自身端口的客户端。',
 };

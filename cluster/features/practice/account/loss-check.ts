@@ -106,7 +106,7 @@ export class LossCheck {
   /** The writes that clients would miss after `kept` was installed. `data` belongs to the open failure. */
   preview(data: DataOutcome | null, kept: KeptState, changed?: ChangedZnodes): LostWrites {
     const gaps = this.histories.gapsAfter(kept, { below: unbounded, toMs: unbounded });
-    const found = this.#clients.writes.within([...gaps, ...this.#separate], data?.earlierGaps ?? this.#gaps);
+    const found = this.#within([...gaps, ...this.#separate], data?.earlierGaps ?? this.#gaps);
     // A restore of a subtree needs a new confirmation if a client changes one of its znodes.
     const mayGrow =
       isEnsembleServing(this.#source.view()) && (changed === undefined || this.#batching.size > 0);
@@ -141,6 +141,8 @@ export class LossCheck {
   #doubtAbout({ zxid, origin }: KeptState, [last]: readonly HistoryGap[]): DisplayText | null {
     if (origin?.cluster === null) return lostWritesMessages.unknownOrigin;
     if (!this.#isCompleteAfter(last?.after ?? zxid)) return messages.recordIncomplete;
+    if (this.histories.uncertainGaps.some(({ below }) => below - 1 > (last?.after ?? zxid)))
+      return lostWritesMessages.partlyRestored;
     return this.#clients.unobserved.untilZxid > (last?.after ?? zxid)
       ? lostWritesMessages.unobservedClients
       : null;
@@ -149,6 +151,10 @@ export class LossCheck {
   #isCompleteAfter(zxid: number): boolean {
     const hasUnreported = this.#incompleteTerm >= Math.min(epochOf(zxid), this.#checked?.term ?? unbounded);
     return this.#hasServed && !hasUnreported && this.#clients.writes.isCompleteAfter(zxid);
+  }
+
+  #within(gaps: readonly HistoryGap[], earlier: readonly HistoryGap[]): Iterable<RecordedOperation> {
+    return this.#clients.writes.within(gaps, [...earlier, ...this.histories.uncertainGaps]);
   }
 
   get #gaps(): readonly HistoryGap[] {
@@ -196,18 +202,18 @@ export class LossCheck {
   }
 
   #count(data: DataOutcome): void {
-    const { writes, sessions } = this.#clients;
+    const { sessions } = this.#clients;
     const earlier = data.earlierGaps ?? [];
     const gaps = this.#gaps.filter((gap) => !earlier.includes(gap));
     const groups = new WriteGroups(sessions.identify);
     let [first, last] = [unbounded, 0];
-    for (const { write } of writes.within(gaps, earlier)) {
+    for (const { write } of this.#within(gaps, earlier)) {
       // A `multi` counts once, with its first path.
       if (write.zxid !== last) groups.add([write]);
       [first, last] = [Math.min(first, write.zxid), write.zxid];
     }
     if (groups.count === (data.lost?.writes.count ?? 0)) return;
-    const list = listWrites(writes.within(gaps, earlier), sessions.identify);
+    const list = listWrites(this.#within(gaps, earlier), sessions.identify);
     const lost: DataOutcome['lost'] =
       groups.count === 0 ? null : { writes: groups, list, index: null, backup: null };
     data.lost = lost;

@@ -176,7 +176,7 @@ it('leaves out what a restore of some znodes has undone, until another brings it
           const changed = new Set(paths.filter((_, index) => bits & (1 << index)));
           const merged = lossRecord.beginMerge();
           for (const path of changed) scene.write([{ session: 8, counter: ++counter, path }]);
-          merged({ kept: { zxid: backup.zxid }, paths: changed, beforeZxid: 0 });
+          merged({ kept: { zxid: backup.zxid }, root: '/', paths: changed, beforeZxid: 0 });
           tree = [
             ...tree.filter((it) => !changed.has(it.path)),
             ...backup.tree.filter((it) => changed.has(it.path)),
@@ -192,6 +192,14 @@ it('leaves out what a restore of some znodes has undone, until another brings it
     }),
     { numRuns: sampleSize({ quick: 40, full: 500 }) },
   );
+});
+
+it('lists no write that a stopped restore may have undone, and says "at least"', () => {
+  const scene = outage(({ service }) =>
+    service.lossRecord.beginMerge()({ kept: { zxid: zxidOf(0) }, root: '/2', paths: null, beforeZxid: 0 }),
+  );
+  expect(preview(scene, { zxid: zxidOf(0) })).toBe('at least /1,/3');
+  expect(preview(scene, { zxid: zxidOf(3) })).toBe('');
 });
 
 it('dates the end of a session by the recovery that has ended it', async () => {

@@ -1,4 +1,5 @@
 /** Failed restores, with scripted jobs. The end-to-end tests use real jobs. */
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,6 +14,7 @@ import type { NewEvent } from '#control/supervisor/event-history.ts';
 import { MemberProcesses } from '#control/supervisor/member-processes.ts';
 import type { SpawnPort } from '#control/supervisor/spawn-port.ts';
 import { leads, sampleMembers } from '#control/supervisor/testing/sample-ensemble.ts';
+import type { Merge } from '../client-history/histories.ts';
 import { BackupStore } from './backup-store.ts';
 import { Restorer } from './restorer.ts';
 import { TreeSources } from './sources.ts';
@@ -57,6 +59,7 @@ function createRestorer(script: (readonly JobMessage[])[]) {
     onChange: () => () => undefined,
     isClosing: () => false,
   };
+  const merges: Merge[] = [];
   const offline = new JobRunner({ spawn, memberModule: '/nowhere/member.js', dataFolder });
   const restorer = new Restorer({
     ...environment,
@@ -69,10 +72,10 @@ function createRestorer(script: (readonly JobMessage[])[]) {
       isOwn: () => true,
       preview: () => noLoss,
       installed: () => () => noLoss,
-      beginMerge: () => () => undefined,
+      beginMerge: () => (merge) => merges.push(merge),
     },
   });
-  return { restorer, events };
+  return { restorer, events, merges };
 }
 
 const noLoss = { count: 0, doubt: null, operations: [], omitted: 0 };
@@ -103,20 +106,21 @@ it('reports a partial restore when the remainder needs confirmation', async () =
 });
 
 it('reports a partial restore when the job exits without a result', async () => {
-  const { restorer } = createRestorer([[writing]]);
+  const { restorer, merges } = createRestorer([[writing]]);
   expect(await restorer.restore(request)).toMatchObject({
     ok: false,
     error: { code: 'operationFailed', facts: { written: 500 } },
   });
+  expect(merges).toMatchObject([{ kept: { zxid: 7 }, root: '/queue', paths: null }]);
 });
 
 it('reports no partial restore when nothing was written', async () => {
-  const { restorer, events } = createRestorer([[{ kind: 'failed', error: notConfirmed }]]);
+  const { restorer, events, merges } = createRestorer([[{ kind: 'failed', error: notConfirmed }]]);
   expect(await restorer.restore(request)).toMatchObject({
     ok: false,
     error: { facts: { reason: 'notConfirmed', plan: 'b' } },
   });
-  expect(events).toEqual([]);
+  expect([...events, ...merges]).toEqual([]);
 });
 
 it('confirms a full restore only with a plan ID of similar impact', async () => {

@@ -90,12 +90,13 @@ export class Restorer {
     if (source === null || part === null) return this.#execute({ ...spec.value, isRestore: true }, request);
     const merged = this.#options.losses.beginMerge();
     const done = await this.#execute({ ...spec.value, isRestore: true }, request);
-    if (!done.ok) return done;
-    const { paths } = changedZnodes(done.value.difference);
+    if (!done.ok && !done.error.facts['written']) return done;
+    const changed = done.ok ? changedZnodes(done.value.difference) : null;
     merged({
       kept: await this.#stateOf(source, undefined),
-      paths,
-      beforeZxid: Number(done.value.beforeZxid),
+      root: request.path,
+      paths: changed?.isComplete ? changed.paths : null,
+      beforeZxid: done.ok ? Number(done.value.beforeZxid) : 0,
     });
     return done;
   }

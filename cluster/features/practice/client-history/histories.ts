@@ -5,6 +5,7 @@
 
 import { epochOf, epochZxids } from '#api/history/log-ranges.ts';
 import type { LostWrites } from '#api/recovery/lost-writes.ts';
+import { isWithin } from '#base/path.ts';
 import type { AcknowledgedWrites, HistoryGap } from './acknowledged-writes.ts';
 
 const unbounded = Number.POSITIVE_INFINITY;
@@ -36,9 +37,12 @@ export interface ChangedZnodes {
   readonly isComplete: boolean;
 }
 
-/** A restore has given the `paths` their state in `kept`. */
-export interface Merge extends Pick<ChangedZnodes, 'paths'> {
+/** A restore has given the `paths` within `root` their state in `kept`. */
+export interface Merge {
   readonly kept: KeptState;
+  readonly root: string;
+  /** Null if they are not all known, such as after a restore that has stopped half-way. */
+  readonly paths: ReadonlySet<string> | null;
   /** The last transaction in the backup that preceded it, or 0. */
   readonly beforeZxid: number;
 }
@@ -53,7 +57,7 @@ export interface LossRecord {
    * The result reads the lost writes, to which a late report of a member can still add.
    */
   installed(kept: KeptState, resumesAt: number | null): () => LostWrites;
-  /** Call this before a subtree is restored. Call the returned function when the restore has succeeded. */
+  /** Call this before a subtree is restored. Call the returned function when the restore has written anything. */
   beginMerge(): (merge: Merge) => void;
 }
 
@@ -63,6 +67,8 @@ export class Histories {
   #all: readonly { readonly from: number; readonly lacks: readonly HistoryGap[] }[] = [];
   /** A rebuild gives the ensemble a new id, and its earlier backups still belong to it. */
   readonly #earlierIds = new Set<string>();
+  /** The writes that a restore of a subtree may or may not have undone. No list has them. */
+  uncertainGaps: readonly HistoryGap[] = [];
 
   constructor(writes: AcknowledgedWrites) {
     this.#writes = writes;
@@ -113,10 +119,18 @@ export class Histories {
 
   /** The restore has written with zxids from `end.below` up to `lastZxid`. */
   merged(
-    { kept, paths, beforeZxid }: Merge,
+    { kept, root, paths, beforeZxid }: Merge,
     end: Pick<HistoryGap, 'below' | 'toMs'>,
     lastZxid: number,
   ): void {
+    if (paths === null) {
+      const undone = this.gapsAfter(kept, end).map((gap) => ({
+        ...gap,
+        covers: (path: string) => isWithin(path, root),
+      }));
+      this.uncertainGaps = [...this.uncertainGaps, ...undone].slice(-gapsMax);
+      return;
+    }
     const restricted = (gaps: readonly HistoryGap[], isChanged: boolean) =>
       gaps.map((gap) => ({
         ...gap,
