@@ -25,7 +25,6 @@ import { repairMessages } from '#i18n/messages/repair.en.ts';
 import { timelineMessages } from '#i18n/messages/timeline.en.ts';
 import { highestZxid } from '../client-history/acknowledged-writes.ts';
 import type { ClientService } from '../client-history/client-service.ts';
-import type { LossRecord } from '../client-history/histories.ts';
 import type { FaultEnding } from '../faults/fault-lifecycle.ts';
 import { AccountLanes } from './account-lanes.ts';
 import type { AccountSource } from './account-source.ts';
@@ -47,6 +46,7 @@ import { markOfCause } from './diagram.ts';
 import { Effects } from './effects.ts';
 import { exitTime } from './exit-time.ts';
 import { Failure } from './failure.ts';
+import { createLossRecord } from './loss-record.ts';
 import { earlyStepsMs, readDiagram } from './read-diagram.ts';
 import { changeRepair, faultRepair, operationRepair, RepairActors } from './repairs.ts';
 
@@ -70,6 +70,10 @@ const operationEvents: Partial<Record<EnsembleEvent['kind'], Operation | null>> 
 
 export class AccountService {
   readonly lanes: AccountLanes;
+  readonly lossRecord = createLossRecord(
+    () => this.#effects.losses,
+    () => this.#failures.at(-1),
+  );
   readonly #source: AccountSource;
   #failures: Failure[] = [];
   #lastId = 0;
@@ -176,14 +180,6 @@ export class AccountService {
   addRestore({ fromMs }: PermittedRollback): void {
     this.#effects.addRestore({ atMs: fromMs });
   }
-
-  /** A reset replaces the record, so each call looks it up. */
-  readonly lossRecord: LossRecord = {
-    isOwn: (origin) => this.#effects.lossRecord.isOwn(origin),
-    preview: (kept, changed) => this.#effects.lossRecord.preview(kept, changed),
-    beginMerge: () => this.#effects.lossRecord.beginMerge(),
-    installed: (kept, resumesAt) => this.#effects.lossRecord.installed(kept, resumesAt),
-  };
 
   lostWrites(id: number): Result<LostWrites, ApiError> {
     const failure = this.#failures.find((candidate) => candidate.id === id);

@@ -13,7 +13,6 @@ import { accountMessages as messages } from '#i18n/messages/account.en.ts';
 import { clientRecoveryMessages } from '#i18n/messages/client-recovery.en.ts';
 import { timelineMessages } from '#i18n/messages/timeline.en.ts';
 import { ClientService, isListed } from '../client-history/client-service.ts';
-import type { LossRecord } from '../client-history/histories.ts';
 import type { MissingItem } from '../client-history/missing-items.ts';
 import type { ObservedSession } from '../client-history/observed-client.ts';
 import type { Interruption } from '../client-history/session-history.ts';
@@ -22,7 +21,6 @@ import type { LocalTimeline } from '../timeline/local-timeline.ts';
 import type { AccountSource } from './account-source.ts';
 import { type Cause, expiryCause, processCause } from './causes.ts';
 import type { Wait } from './client-impact.ts';
-import { DataOutcome } from './data-outcome.ts';
 import { Deletions } from './deletions.ts';
 import type { Failure } from './failure.ts';
 import { LossCheck } from './loss-check.ts';
@@ -52,11 +50,11 @@ interface ExplainOptions {
 
 export class Effects {
   readonly clients: ClientService;
+  readonly losses: LossCheck;
   /** A forced recovery, a rebuild or a whole restore is running. */
   isRecovering = false;
   readonly #source: AccountSource;
   readonly #failures: FailureList;
-  readonly #losses: LossCheck;
   readonly #deletions: Deletions;
   /** The latest interruptions outside a failure. The next cause may explain them. */
   #unassigned: Interruption[] = [];
@@ -82,18 +80,18 @@ export class Effects {
       },
       replaced: (item, successor) => this.#failureAt(item.loss.fromMs)?.recovery.replace(item, successor),
     });
-    this.#losses = new LossCheck(source, this.clients);
+    this.losses = new LossCheck(source, this.clients);
     this.#deletions = new Deletions(source, this.clients);
   }
 
   /** Whether the effects on the data are known. */
   isSettled(view: EnsembleView): boolean {
-    return !this.isRecovering && !this.#deletions.isInProgress && this.#losses.isChecked(view);
+    return !this.isRecovering && !this.#deletions.isInProgress && this.losses.isChecked(view);
   }
 
   explain(failure: Failure, { count, comparison, isPaused }: ExplainOptions): FailureAccount {
     const waiting = this.#waitingIn(failure, isPaused);
-    const isChecked = failure.endedAtMs !== null || this.#losses.isChecked(this.#source.view());
+    const isChecked = failure.endedAtMs !== null || this.losses.isChecked(this.#source.view());
     const { missing } = this.clients.recovery;
     return failure.explain({
       nowMs: this.#source.nowMs(),
@@ -185,7 +183,7 @@ export class Effects {
 
   addTraffic(report: TrafficReport): void {
     this.clients.add(report);
-    this.#losses.addTraffic(report, this.#failures.all().at(-1)?.data);
+    this.losses.addTraffic(report, this.#failures.all().at(-1)?.data);
     this.#deletions.noteTraffic(report.writes);
     const open = this.#failures.open();
     if (open === null) return;
@@ -197,7 +195,7 @@ export class Effects {
     const { kind, atMs, member, facts, finding } = event;
     if (processCause(event)?.kind === 'exit' && member !== null) {
       this.clients.memberExited(member, atMs);
-      this.#losses.memberExited(member, this.#source.view());
+      this.losses.memberExited(member, this.#source.view());
     }
     if (kind === 'workloadStarted') this.#workloadStartedAtMs = atMs;
     if (kind === 'workloadStopped') this.#addVerdict(event);
@@ -207,17 +205,6 @@ export class Effects {
     const open = this.#failures.open();
     if (open !== null) this.#addRepair(open, event);
   }
-
-  readonly lossRecord: LossRecord = {
-    isOwn: (origin) => this.#losses.histories.isOwn(origin),
-    preview: (kept, changed) => this.#losses.preview(this.#failures.open()?.data ?? null, kept, changed),
-    beginMerge: () => this.#losses.beginMerge(),
-    installed: (kept, resumesAt) => {
-      const data = this.#failures.all().at(-1)?.data ?? new DataOutcome();
-      this.#losses.installed(data, kept, resumesAt);
-      return () => data.lostWrites;
-    },
-  };
 
   /** A restore that began at `atMs` has replaced the whole tree. */
   addRestore(restore: { readonly atMs: number }): void {
@@ -246,7 +233,7 @@ export class Effects {
     });
     if (open !== null) open.clients.hadClients ||= this.clients.sessions.live.some(isListed);
     if (this.isRecovering) return;
-    this.#losses.update(view, open?.data ?? null, async ([gap]) => {
+    this.losses.update(view, open?.data ?? null, async ([gap]) => {
       if (view.engine === 'zookeeper' && gap !== undefined && open?.data.lost === null)
         await open.synchronizations.readUncommitted(this.#source, gap);
     });
