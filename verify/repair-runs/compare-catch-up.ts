@@ -43,15 +43,14 @@ export async function measureCatchUp(send: Send, member: number): Promise<(() =>
   return async () => {
     // The logs of ZooKeeper servers are read in the background, and the account says so meanwhile.
     const isChanging = async () => (await send('account.list', { run: null })).at(-1)?.account.isChanging;
-    for (
-      let waits = 0;
-      waits < waitsMax && (await counted('received|had missed')) === before && (await isChanging());
-      waits += 1
-    )
+    let waits = 0;
+    while (waits < waitsMax && (await counted('received|had missed')) === before && (await isChanging())) {
+      waits += 1;
       await sleep(waitMs);
+    }
     const reported = (await counted('received|had missed')) - before;
     const most = (await missing()) + (await counted('discarded'));
-    const line = `member ${member} missed ${reported} entries, and ${least} to ${most} according to the files`;
+    const line = `member ${member} missed ${reported} entries, and ${least} to ${most} according to the files (read after ${waits * waitMs} ms)`;
     if (reported < least || reported > most) throw new Error(line);
     return line;
   };
