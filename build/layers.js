@@ -40,6 +40,8 @@ const undo = 'features/shared/znodes/undo';
 const undoFiles = `${undo}/files`;
 const workers = [
   'shared/tree-files',
+  'shared/tree-history',
+  'practice/tree-history',
   'shared/server-scan',
   'practice/backups',
   'production/outage/backups',

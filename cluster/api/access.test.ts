@@ -25,7 +25,7 @@ it('allows a read-only client only these commands', () => {
     incident.sample incident.tick
     client.list request.groups request.list request.trace watch.fired
     instance.list jars.read lanes.read log.find log.read log.search
-    moment.get moment.list processLog.read recording.read recording.show recovery.choices recovery.compare recovery.next recovery.plan
+    moment.get history.read history.locate history.changes history.fate history.znode history.children history.table history.send processLog.read recording.read recording.show recovery.choices recovery.compare recovery.next recovery.plan
     recovery.planRebuild recovery.planServers recovery.read recovery.inspect rehearsal.check rehearsal.login
     rehearsal.read remote.dismissLoss remote.read remoteBackup.cancel remoteBackup.list remoteBackup.take
     serverFile.list serverFile.read serverFile.shell session.byMember session.list session.show

@@ -34,6 +34,7 @@ import { clientCommands } from './traffic/clients.ts';
 import { requestCommands } from './traffic/requests.ts';
 import { sessionCommands } from './tree/sessions.ts';
 import { treeBrowsingCommands } from './tree/tree-browsing-commands.ts';
+import { treeHistoryCommands } from './tree/tree-history.ts';
 import { remoteTreeCommands } from './tree/tree-remote-commands.ts';
 import { znodeCommands } from './tree/znode-commands.ts';
 import { znodeDataCommands } from './tree/znode-data-commands.ts';
@@ -78,6 +79,7 @@ export const commands = {
   ...workloadCommands,
   ...backupCommands,
   ...treeBrowsingCommands,
+  ...treeHistoryCommands,
   ...remoteTreeCommands,
   ...historyCommands,
   ...processLogCommands,

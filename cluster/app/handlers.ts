@@ -14,8 +14,9 @@ import { membershipHandlers } from '#features/practice/membership/handlers.ts';
 import { recordingHandlers } from '#features/practice/recording/handlers.ts';
 import { recoveryHandlers } from '#features/practice/recovery/handlers.ts';
 import { rehearsalHandlers } from '#features/practice/recovery/rehearsal.ts';
-import { requestHandlers } from '#features/practice/requests/handlers.ts';
+import { requestContext, requestHandlers } from '#features/practice/requests/handlers.ts';
 import { treeHandlers } from '#features/practice/tree/handlers.ts';
+import { treeHistoryHandlers } from '#features/practice/tree-history/handlers.ts';
 import { sessionOperations } from '#features/production/remote/tree/session-operations.ts';
 import { recentEvents } from '#features/shared/inspect/event-feed.ts';
 import { workloadHandlers } from '#features/shared/workload/handlers.ts';
@@ -53,6 +54,10 @@ export function createHandlers(
     ...backupHandlers(backups),
     ...inspected,
     ...requestHandlers(supervisor.accounts),
+    ...treeHistoryHandlers(supervisor.history, {
+      context: () => requestContext(supervisor.accounts.clients),
+      folderOfRun: (run) => drills.recordings.treeOf(run),
+    }),
     ...znodeHandlers(znodes),
     ...treeHandlers(supervisor.tree, inspection, { znodes, session }),
     ...exportHandlers(supervisor, session),

@@ -54,6 +54,7 @@ import { resetFolder } from '#features/practice/recovery/reset.ts';
 import { ServerFileService } from '#features/practice/server-files/server-file-service.ts';
 import { SettingsService } from '#features/practice/settings/settings-service.ts';
 import { TreeService } from '#features/practice/tree/tree-service.ts';
+import { type HistoryOptions, HistoryService } from '#features/practice/tree-history/history-service.ts';
 import { logProcessExit } from '#features/shared/process-logs/exit-log.ts';
 import { readProcessLogs } from '#features/shared/process-logs/read-logs.ts';
 import { supervisedTarget } from '#features/shared/workload/target.ts';
@@ -115,6 +116,7 @@ export class Supervisor {
   readonly faults: FaultService;
   readonly backups: BackupService;
   readonly tree: TreeService;
+  readonly history: HistoryService;
   readonly inspection: InspectionService;
   readonly serverFiles: ServerFileService;
   readonly nextStep: NextStepService;
@@ -186,10 +188,11 @@ export class Supervisor {
     this.serverFiles = new ServerFileService(ensembleStore.path, this.#memberProcesses);
     const context = { ...this.#context, ...notifications, losses: this.accounts.lossRecord };
     const workers = { spawn, memberModule, dataFolder: ensembleStore.path };
-    const offline = new JobRunner(workers);
-    this.jobs = offline;
+    this.jobs = new JobRunner(workers);
+    const offline = this.jobs;
     const onRollback = (rollback: PermittedRollback): void => this.workload.recordRollback(rollback);
     this.backups = new BackupService({ ...context, offline, ...this.#restoreListeners() });
+    this.history = this.#createHistory({ ...context, ...workers }, options);
     this.tree = new TreeService({ ...context, backups: this.backups });
     const changes = new MembershipService(context);
     this.changes = changes;
@@ -199,7 +202,6 @@ export class Supervisor {
       : null;
     this.settings = new SettingsService({ ...context, isDrill: drill !== null });
     this.workload = this.#createWorkload({ ...context, ...workers });
-    const sessions = () => this.accounts.clients.sessions;
     this.faults = new FaultService({
       ...context,
       ...workers,
@@ -207,7 +209,7 @@ export class Supervisor {
       changes,
       offline,
       faultChanged: (record, ending) => this.accounts.faultChanged(record, ending),
-      sessions,
+      sessions: () => this.accounts.clients.sessions,
     });
     const { settings, backups, workload, faults, recovery, backgroundTasks } = this;
     const hidesFaults = drill !== null || this.rehearsal !== null;
@@ -277,11 +279,20 @@ export class Supervisor {
         const list = await this.backups.list();
         return list.ok ? list.value.backups.filter(({ cluster }) => cluster === list.value.cluster) : [];
       },
-      hasPastZnode: async (path, zxid) => {
-        const past = await this.backups.readPastValue({ path, zxid: String(zxid) });
-        return past.ok && past.value !== null;
-      },
+      hasPastZnode: (path, zxid) => this.backups.hasPastZnode(path, String(zxid)),
     };
+  }
+
+  #createHistory(
+    context: Omit<HistoryOptions, 'backups' | 'run' | 'isExercise'>,
+    { rehearsal }: RehearsalOption,
+  ): HistoryService {
+    return new HistoryService({
+      ...context,
+      isExercise: this.drill !== null || rehearsal !== undefined,
+      backups: () => this.backups.backupFiles,
+      run: (task) => void this.backgroundTasks.run(task),
+    });
   }
 
   #createWorkload(context: Omit<WorkloadServiceOptions, 'target'>): WorkloadService {
@@ -289,8 +300,9 @@ export class Supervisor {
     return new WorkloadService({ ...context, target: supervisedTarget(() => this.view()), lostInAccounts });
   }
 
-  #restoreListeners(): Pick<BackupServiceOptions, 'duringRestore' | 'onRollback'> {
+  #restoreListeners(): Pick<BackupServiceOptions, 'duringRestore' | 'onRollback' | 'history'> {
     return {
+      history: () => this.history.source(),
       duringRestore: (restore) => this.accounts.duringRestore(restore),
       onRollback: (rollback) => {
         this.workload.recordRollback(rollback);
@@ -438,7 +450,7 @@ export class Supervisor {
       this.changes.idle(),
     ]);
     await Promise.all(processes.members.map((member) => member.stop()));
-    await Promise.all([this.faults.discard(), this.releaseMemberFolders()]);
+    await Promise.all([this.faults.discard(), this.releaseMemberFolders(), this.history.reset()]);
     // A recovery or a restore that is writing files cannot be interrupted.
     while (this.recovery.isRunning || processes.areFilesInUse) await nextChangeOrPoll(this);
     const replaced = await processes.whileAllDown(async () => {
@@ -486,7 +498,7 @@ export class Supervisor {
       this.diskExperiment.close(),
       this.workload.close(),
     ]);
-    const services = [this.changes, this.tree, this.backups, this.jobs, this.#memberProcesses];
+    const services = [this.changes, this.tree, this.history, this.backups, this.jobs, this.#memberProcesses];
     await Promise.all(services.map((service) => service.close()));
     await this.faults.close();
     this.#checks.close();

@@ -79,6 +79,7 @@ import { terminal } from './messages/terminal.zh.ts';
 import { terms } from './messages/terms.zh.ts';
 import { timeline } from './messages/timeline.zh.ts';
 import { treeFile } from './messages/tree-file.zh.ts';
+import { treeHistory } from './messages/tree-history.zh.ts';
 import { verdict } from './messages/verdict.zh.ts';
 import { wal } from './messages/wal.zh.ts';
 import { workload } from './messages/workload.zh.ts';
@@ -173,6 +174,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   store,
   subtreeWarning,
   treeFile,
+  treeHistory,
   kerberos,
   supervisor,
   terms,

@@ -103,7 +103,7 @@ export function openConsole(options: {
     ...memberOperations(dependencies),
     ...znodeOperations(dependencies),
     ...treeOperations({ store, channel, context }),
-    ...transferOperations(channel),
+    ...transferOperations(dependencies),
     ...logOperations(dependencies),
     ...diagnosisOperations(store, token ?? ''),
   };

@@ -39,7 +39,7 @@ export function requiredViews(state: AppState): ReadonlyMap<string, View> {
     const members = selectLogColumns(state).map(({ id }) => id);
     if (members.length > 0) required.set(`log ${members.join()}`, { kind: 'log', members });
   }
-  if (route.screen === 'znodes') {
+  if (route.screen === 'znodes' && state.tree.past === null) {
     for (const { znode } of state.selection.panes) {
       const path = pathOf(znode);
       if (path !== null) required.set(`znode ${path}`, { kind: 'znode', path });

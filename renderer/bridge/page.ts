@@ -33,10 +33,11 @@ export function systemTheme(): 'light' | 'dark' {
 
 /** The URL is the source of truth. The store updates on `hashchange`. */
 export function goTo(store: Store, route: Route): void {
-  const sidePaths = sidePanePaths(store.getState().selection);
-  // Include the side panes, so that navigating to the current route adds no history entry.
-  const isFull = route.screen !== 'znodes' || sidePaths.length === 0;
-  location.hash = routeHash(isFull ? route : { beside: sidePaths, ...route });
+  const { selection, tree } = store.getState();
+  const beside = sidePanePaths(selection);
+  // Include the side panes and the moment, so that navigating to the current route adds no history entry.
+  const kept = { ...(beside.length > 0 && { beside }), ...(tree.past !== null && { past: tree.past }) };
+  location.hash = routeHash(route.screen === 'znodes' ? { ...kept, ...route } : route);
 }
 
 /** The URL includes the access token, so it works in any browser on this machine. */
@@ -82,19 +83,27 @@ export function syncPage(store: Store): Stop {
 /** `history.state` of entries whose URL lists every open pane. */
 const fullRouteMarker = 'whole';
 
-/** A link to a znode keeps the current side panes. A history entry restores its own. */
+/** A link to a znode keeps the current side panes and the moment. A history entry restores its own. */
 function applyUrl(store: Store): void {
   const route = parseRoute(location.hash);
   if (route.screen === 'connect') return openInTerminal(store, route.part);
   if (route.screen !== 'znodes') return store.dispatch({ kind: 'route.changed', route });
   const isFullRoute = history.state === fullRouteMarker;
-  store.dispatch({ kind: 'route.changed', route: isFullRoute ? { beside: [], ...route } : route });
+  store.dispatch({
+    kind: 'route.changed',
+    route: isFullRoute ? { beside: [], past: null, ...route } : route,
+  });
   const { screen, path } = route;
   const beside = sidePanePaths(store.getState().selection);
   history.replaceState(
     fullRouteMarker,
     '',
-    routeHash({ screen, path, ...(beside.length === 0 ? {} : { beside }) }),
+    routeHash({
+      screen,
+      path,
+      ...(beside.length === 0 ? {} : { beside }),
+      past: store.getState().tree.past ?? undefined,
+    }),
   );
 }
 
@@ -112,7 +121,7 @@ function handleSidePaneClicks(store: Store): Stop {
     const link = event.target instanceof Element ? event.target.closest('a') : null;
     const isNewTabClick = event.ctrlKey || event.metaKey || event.button === 1;
     const route = parseRoute(link?.getAttribute('href') ?? '');
-    if (!isNewTabClick || route.screen !== 'znodes') return;
+    if (!isNewTabClick || route.screen !== 'znodes' || route.past !== undefined) return;
     event.preventDefault();
     goTo(store, withSidePane(store.getState().selection, route.path));
   };

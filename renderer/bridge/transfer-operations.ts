@@ -5,11 +5,18 @@ import { ok, type Result } from '#base/result.ts';
 import { decodeBytes, encodeBytes } from '#renderer/format/bytes.ts';
 import { baseName } from '#renderer/format/znode-path.ts';
 import type { Failure } from '#renderer/store/failure.ts';
+import type { Store } from '#renderer/store/store.ts';
 import type { Channel } from './channel.ts';
 import { saveFile } from './files.ts';
 import type { Operations } from './operations.ts';
 
-export function transferOperations(channel: Channel): Pick<Operations, 'upload' | 'download'> {
+export function transferOperations({
+  store,
+  channel,
+}: {
+  readonly store: Store;
+  readonly channel: Channel;
+}): Pick<Operations, 'upload' | 'download'> {
   return {
     async upload(file, progress) {
       const opened = await channel.command('tree.openFile', { name: file.name.slice(-200) });
@@ -24,7 +31,7 @@ export function transferOperations(channel: Channel): Pick<Operations, 'upload' 
       return ok(opened.value.file);
     },
     async download(path) {
-      const from = { backup: null, upTo: null };
+      const from = { backup: null, upTo: store.getState().tree.past?.at ?? null };
       const exported = await channel.command('tree.pack', { from, path, name: exportName(path) });
       if (!exported.ok) return exported;
       const saved = await saveExport((name, input) => channel.command(name, input), path, exported.value);

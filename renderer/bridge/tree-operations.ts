@@ -1,9 +1,11 @@
 /** Tree operations: paging, path completion, search and bulk jobs. */
+
 import type { ListingRequest } from '#api/tree/tree-listing.ts';
 import { hitsListedMax, type SearchRequest, type TreeWriteRequest } from '#api/tree/tree-operations.ts';
 import { parentPath } from '#base/path.ts';
 import { baseName } from '#renderer/format/znode-path.ts';
 import type { Failure } from '#renderer/store/failure.ts';
+import { ofRun, pastKey } from '#renderer/store/past-route.ts';
 import type { Store } from '#renderer/store/store.ts';
 import { filterText } from '#renderer/store/tree.ts';
 import { needsPage, pageSize } from '#renderer/store/tree-pages.ts';
@@ -40,7 +42,7 @@ export function treeOperations(dependencies: Dependencies): TreeOperations {
       const path = prefix.lastIndexOf('/') <= 0 ? '/' : prefix.slice(0, prefix.lastIndexOf('/'));
       const filter = prefix.slice(prefix.lastIndexOf('/') + 1);
       const input = { ...defaultListing, path, limit: completionsMax, filter, filterAt: 'start' } as const;
-      const response = await channel.command('tree.children', input);
+      const response = await listChildren(dependencies, input, { isCompared: false });
       return response.ok ? response.value.children : [];
     },
     search: (request) => void search(dependencies, request),
@@ -69,28 +71,41 @@ const defaultListing: Omit<ListingRequest, 'path'> = {
   around: null,
 };
 
-async function loadPage({ store, channel }: Dependencies, path: string, page: number): Promise<void> {
+/** Lists them at the moment that the screen shows. */
+function listChildren({ store, channel }: Dependencies, input: ListingRequest, { isCompared = true } = {}) {
+  const { past } = store.getState().tree;
+  if (past === null || past.at === null) return channel.command('tree.children', input);
+  const against = isCompared ? (past.against ?? 'now') : null;
+  return channel.command('history.children', { ...input, ...ofRun(past), at: past.at, against });
+}
+
+async function loadPage(dependencies: Dependencies, path: string, page: number): Promise<void> {
+  const { store } = dependencies;
   const { tree } = store.getState();
+  const moment = pastKey(tree.past);
   const { order } = tree;
   const filter = filterText(tree, path);
   store.dispatch({ kind: 'page.requested', path, page });
   const input = { ...defaultListing, path, offset: page * pageSize, order, filter };
-  const response = await channel.command('tree.children', input);
-  if (response.ok) store.dispatch({ kind: 'page.loaded', page, content: response.value, order, filter });
-  else store.dispatch({ kind: 'page.failed', path, page, failure: response.error });
+  const response = await listChildren(dependencies, input);
+  if (response.ok)
+    store.dispatch({ kind: 'page.loaded', page, content: response.value, order, filter, moment });
+  else store.dispatch({ kind: 'page.failed', path, page, failure: response.error, moment });
 }
 
 /** Loads the page of the parent's children that contains this znode. */
-async function locate({ store, channel }: Dependencies, path: string): Promise<void> {
+async function locate(dependencies: Dependencies, path: string): Promise<void> {
+  const { store } = dependencies;
   const { tree } = store.getState();
+  const moment = pastKey(tree.past);
   const { order } = tree;
   const parent = parentPath(path);
   const filter = filterText(tree, parent);
   const input = { ...defaultListing, path: parent, order, filter, around: baseName(path) };
-  const response = await channel.command('tree.children', input);
+  const response = await listChildren(dependencies, input);
   if (!response.ok) return;
   const page = response.value.offset / pageSize;
-  store.dispatch({ kind: 'page.loaded', page, content: response.value, order, filter });
+  store.dispatch({ kind: 'page.loaded', page, content: response.value, order, filter, moment });
 }
 
 async function search(dependencies: Dependencies, request: SearchRequest): Promise<void> {

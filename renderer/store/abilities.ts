@@ -14,7 +14,7 @@ import type { AppState } from './state.ts';
  * - `log`: locating a transaction in the Raft log.
  * - `sessions`: other clients' sessions.
  * - `requests`: the record of their requests.
- * - `past`: znode history.
+ * - `past`: the history of the tree.
  * - `copies`: backups and point-in-time restore.
  * - `client`: a session with identities and watches.
  * - `owner`: access that bypasses ACLs.
@@ -62,7 +62,7 @@ const abilities: Readonly<Record<ConsolePurpose, Abilities>> = {
   copies: {
     screens: ['overview', 'znodes', 'log', 'settings'],
     settings: ['appearance', 'shortcuts'],
-    can: new Set<Ability>(['log']),
+    can: new Set<Ability>(['log', 'past']),
   },
 };
 

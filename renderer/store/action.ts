@@ -122,6 +122,8 @@ export type Action =
       readonly kind: 'page.loaded';
       readonly page: number;
       readonly content: ChildrenListing;
+      /** The `pastKey` of the request, unless that was for the present. */
+      readonly moment?: string;
       readonly order: ChildOrder;
       readonly filter: string;
     }
@@ -143,7 +145,13 @@ export type Action =
   | { readonly kind: 'job.dismissed'; readonly id: number }
   | { readonly kind: 'znode.written' }
   | { readonly kind: 'places.changed'; readonly places: Places }
-  | { readonly kind: 'page.failed'; readonly path: string; readonly page: number; readonly failure: Failure }
+  | {
+      readonly kind: 'page.failed';
+      readonly path: string;
+      readonly page: number;
+      readonly failure: Failure;
+      readonly moment?: string;
+    }
   // Znode panes.
   | {
       readonly kind: 'znode.updated';
@@ -224,7 +232,7 @@ export interface TreeFilter {
 }
 
 /** The tabs of a znode pane. */
-export type ZnodeTab = 'data' | 'acl' | 'history' | 'changes' | 'watchers' | 'stat' | 'difference';
+export type ZnodeTab = 'data' | 'acl' | 'changes' | 'watchers' | 'stat' | 'difference';
 
 export interface Favourite {
   readonly path: string;

@@ -4,6 +4,7 @@ import { engineName } from '#api/engine/engine-schemas.ts';
 import type { EngineName } from '#api/engine/engines.ts';
 import { type ClientsRoute, clientsAddress, parseClientsRoute } from './clients-route.ts';
 import { emptyLogCriteria, type LogCriteria, logCriteriaParams, parseLogCriteria } from './log-criteria.ts';
+import { type PastRoute, parsePastRoute, pastParams } from './past-route.ts';
 
 /** Least invasive first: restart members, change membership, force quorum recovery, rebuild from a backup. */
 export const recoveryMethods = ['bringBack', 'members', 'force', 'rebuild'] as const;
@@ -22,6 +23,8 @@ export interface ZnodesRoute {
   readonly path: string;
   /** Paths in the side panes. If omitted, the current side panes are kept. */
   readonly beside?: readonly string[];
+  /** Null is the present. If omitted, the screen keeps its moment. */
+  readonly past?: PastRoute | null | undefined;
 }
 
 export type Route =
@@ -110,7 +113,7 @@ export const entryRoutes: { readonly [Name in Screen]: Extract<Route, { readonly
 /** Keeps the znode path, but drops member ids and log indexes, which are specific to one ensemble. */
 export function routeForOtherEnsemble(route: Route, screens: readonly Screen[]): Route {
   if (route.screen === 'clusters' || !screens.includes(route.screen)) return entryRoutes.overview;
-  return route.screen === 'znodes' ? route : entryRoutes[route.screen];
+  return route.screen === 'znodes' ? { ...route, past: undefined } : entryRoutes[route.screen];
 }
 
 /** Parses a fragment such as `#/znodes/a/b`. Unknown routes resolve to the Overview. */
@@ -119,8 +122,15 @@ export function parseRoute(hash: string): Route {
   const [screen, ...rest] = path.split('/').filter(Boolean).map(decode);
   const search = new URLSearchParams(query);
   switch (screen) {
-    case 'znodes':
-      return { screen, path: `/${rest.join('/')}`, ...parseSidePanes(search) };
+    case 'znodes': {
+      const past = parsePastRoute(search);
+      return {
+        screen,
+        path: `/${rest.join('/')}`,
+        ...parseSidePanes(search),
+        ...(past !== undefined && { past }),
+      };
+    }
     case 'log': {
       const criteria = parseLogCriteria(search);
       const position = {
@@ -230,12 +240,12 @@ export function routeHash(route: Route): string {
   }
 }
 
-function znodesHash({ path, beside }: ZnodesRoute): string {
+function znodesHash({ path, beside, past }: ZnodesRoute): string {
   const base = `#/znodes${path === '/' ? '' : path.split('/').map(encodeURIComponent).join('/')}`;
-  if (beside === undefined) return base;
   // An empty parameter explicitly closes all side panes.
-  const paths = beside.length === 0 ? [''] : beside;
-  return `${base}?${new URLSearchParams(paths.map((other) => ['beside', other]))}`;
+  const paths = beside?.length === 0 ? [''] : (beside ?? []);
+  const params = [...paths.map((other) => ['beside', other]), ...pastParams(past).map((param) => [...param])];
+  return params.length === 0 ? base : `${base}?${new URLSearchParams(params)}`;
 }
 
 function parseSidePanes(search: URLSearchParams): Pick<ZnodesRoute, 'beside'> {

@@ -99,3 +99,9 @@ export const selectIsAutopilotOn = ({ ensemble }: AppState): boolean =>
 /** The profile that the user has chosen for the experiments, or else that of the running workload. */
 export const selectTraffic = ({ frame, workload: { view } }: AppState) =>
   frame.traffic ?? (view?.state === 'running' ? view.request?.profile : undefined) ?? 'mixed';
+
+/** The moment that the Znodes screen shows; null for the present and on other screens. */
+export const selectPast = ({ tree }: AppState) => tree.past;
+
+/** The tree of a finished drill run is shown. Its sessions and files are not those of this console's ensemble. */
+export const selectShowsRun = ({ tree }: AppState): boolean => tree.past !== null && tree.past.run !== null;

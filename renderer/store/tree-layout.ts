@@ -2,7 +2,8 @@
  * Maps row numbers to znodes without materializing every row. The layout stores ranges of siblings between
  * expanded znodes, so its size does not depend on the number of children.
  */
-import type { ZnodeLifetime } from '#api/tree/tree-listing.ts';
+
+import type { ZnodeDifference, ZnodeLifetime } from '#api/tree/tree-listing.ts';
 import type { ZnodeStat } from '#api/tree/znode.ts';
 import { parentPath } from '#base/path.ts';
 import { baseName, childPath } from '#renderer/format/znode-path.ts';
@@ -22,6 +23,7 @@ export type TreeRow =
       readonly stat: ZnodeStat | null;
       readonly nature: ZnodeLifetime | null;
       readonly mark: Mark | null;
+      readonly difference?: ZnodeDifference | undefined;
       readonly expanded: boolean;
       /** 1-based position among its siblings. */
       readonly position: number;
@@ -191,9 +193,9 @@ function childRow(
   }
   const path = childPath(parent, child.name);
   const expanded = tree.expanded.has(path);
-  const { name, stat, nature } = child;
-  const mark = markOf(tree.marks, { path, parent, stat });
-  return { kind: 'znode', path, name, level, stat, nature, mark, expanded, position, siblings };
+  const { name, stat, nature, difference } = child;
+  const mark = tree.past === null ? markOf(tree.marks, { path, parent, stat }) : null;
+  return { kind: 'znode', path, name, level, stat, nature, mark, difference, expanded, position, siblings };
 }
 
 function firstFailure(tree: TreeState, parent: string): Failure | null {

@@ -1,9 +1,11 @@
 /** State of the znode tree: loaded children, expansion, ordering, filter and multi-selection. */
+
 import type { ChildOrder } from '#api/tree/tree-listing.ts';
 import type { ChildrenWatch, ZnodeWatch } from '#api/tree/znode.ts';
 import { parentPath } from '#base/path.ts';
 import { ancestry, baseName } from '#renderer/format/znode-path.ts';
 import type { Action, TreeFilter } from './action.ts';
+import { type PastRoute, pastKey } from './past-route.ts';
 import { initBaseline, type Marks, markViewed, noMarks, resetBaseline } from './tree-marks.ts';
 import {
   applyPage,
@@ -28,6 +30,8 @@ export interface TreeState {
   /** Paths selected for a bulk action. */
   readonly selected: ReadonlySet<string>;
   readonly marks: Marks;
+  /** The moment that the Znodes screen shows. Null is the present. */
+  readonly past: PastRoute | null;
 }
 
 const none: ReadonlySet<string> = new Set();
@@ -39,12 +43,15 @@ export const initialTree: TreeState = {
   filter: null,
   selected: none,
   marks: noMarks,
+  past: null,
 };
 
 export function reduceTree(state: TreeState, action: Action): TreeState {
   switch (action.kind) {
     case 'route.changed':
-      return action.route.screen === 'znodes' ? reveal(state, action.route.path) : state;
+      return action.route.screen === 'znodes'
+        ? reveal(moveTo(state, action.route.past), action.route.path)
+        : moveTo(state, null);
     case 'connection.opened':
       return { ...state, directories: new Map([...state.directories].map(invalidate)) };
     case 'directory.expanded':
@@ -57,7 +64,7 @@ export function reduceTree(state: TreeState, action: Action): TreeState {
         pages: markStale(directory.pages),
       }));
     case 'directory.watched':
-      return applyWatch(state, action.watch);
+      return state.past === null ? applyWatch(state, action.watch) : state;
     case 'directory.failed':
       return updateDirectory(state, action.path, (directory) => ({ ...directory, failure: action.failure }));
     case 'directory.marksCleared': {
@@ -79,11 +86,12 @@ export function reduceTree(state: TreeState, action: Action): TreeState {
     case 'page.loaded':
       return pageLoaded(state, action);
     case 'page.failed':
+      if ((action.moment ?? '') !== pastKey(state.past)) return state;
       return updateDirectory(state, action.path, (directory) =>
         applyPageFailure(directory, action.page, action.failure),
       );
     case 'znode.updated':
-      return refreshChild(state, action.znode);
+      return state.past === null ? refreshChild(state, action.znode) : state;
     default:
       return state;
   }
@@ -104,11 +112,25 @@ function updateDirectory(
 }
 
 function pageLoaded(state: TreeState, action: Extract<Action, { readonly kind: 'page.loaded' }>): TreeState {
-  const { content, page, order, filter } = action;
+  const { content, page, order, filter, moment = '' } = action;
   const { path, zxid } = content;
-  if (order !== state.order || filter !== filterText(state, path)) return state;
+  if (order !== state.order || filter !== filterText(state, path) || moment !== pastKey(state.past))
+    return state;
   const next = updateDirectory(state, path, (directory) => applyPage(directory, page, content));
-  return { ...next, marks: initBaseline(state.marks, path, zxid) };
+  return state.past === null ? { ...next, marks: initBaseline(state.marks, path, zxid) } : next;
+}
+
+/** The loaded pages stay visible until those of the other moment arrive. Their `cversion` can be lower. */
+function moveTo(state: TreeState, past: PastRoute | null | undefined): TreeState {
+  if (past === undefined || past === state.past) return state;
+  if (pastKey(past) === pastKey(state.past)) return { ...state, past };
+  const directories = [...state.directories].map(([path, directory]): [string, Directory] => {
+    const pages = [...directory.pages].flatMap(([page, content]) =>
+      content.kind === 'loaded' ? [[page, { ...content, stale: true, reloading: false }] as const] : [],
+    );
+    return [path, { ...directory, cversion: null, zxid: null, failure: null, pages: new Map(pages) }];
+  });
+  return { ...state, past, directories: new Map(directories), selected: none };
 }
 
 /** Expands all ancestors of `path`. */
@@ -125,7 +147,7 @@ function collapse(state: TreeState, path: string): TreeState {
   const directories = new Map(state.directories);
   const zxid = directories.get(path)?.zxid ?? null;
   directories.delete(path);
-  const marks = zxid === null ? state.marks : resetBaseline(state.marks, path, zxid);
+  const marks = zxid === null || state.past !== null ? state.marks : resetBaseline(state.marks, path, zxid);
   return {
     ...state,
     directories,

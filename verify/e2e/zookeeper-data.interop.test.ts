@@ -134,14 +134,15 @@ describe.skipIf(isZooKeeperMissing || !findKazoo().ok)('the data of Apache ZooKe
     await expectValue('/app', 'one');
     await expectSuccess(client.delete({ path: '/app/secret' }));
     await expectSuccess(client.setData({ path: '/app', data: encodeUtf8('two') }));
-    const { acts } = await unwrap(
-      supervisor.backups.listChanges({ path: '/', what: 'deleted', before: null }),
-    );
-    expect(acts).toMatchObject([{ path: '/app/secret' }]);
-    await restore({ path: '/app', upTo: String(Number(acts[0]?.first.zxid) - 1) });
+    const deletions = { path: '/', isRecursive: true, kind: 'deleted', count: 10 } as const;
+    const { changes: deleted } = await unwrap(supervisor.history.ask('history.changes', deletions));
+    expect(deleted).toMatchObject([{ path: '/app/secret' }]);
+    await restore({ path: '/app', upTo: String(Number(deleted[0]?.zxid) - 1) });
     await expectValue('/app', 'one');
     await expectValue('/app/secret', 'noAuth');
-    const { changes } = await unwrap(supervisor.backups.history({ path: '/app/secret', count: 10 }));
+    const { changes } = await unwrap(
+      supervisor.history.ask('znode.history', { path: '/app/secret', count: 10 }),
+    );
     expect(changes.map(({ what }) => what)).toEqual(['created', 'deleted', 'created']);
   });
 

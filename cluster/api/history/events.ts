@@ -180,6 +180,7 @@ const events = {
     isPublic: true,
   },
   backupGap: { text: () => messages.backupGap },
+  historyNotRetained: { text: () => messages.historyNotRetained },
   backupFailed: { text: () => messages.backupFailed },
   treeRestored: {
     text: ({ facts }) => messages.treeRestored({ path: String(facts['path'] ?? '/') }),

@@ -4,21 +4,9 @@ import { logPageEntriesMax } from '#base/limits.ts';
 import { runningJobView } from '../jobs.ts';
 import { member } from '../member-id.ts';
 import { logLocator, logPage, logSearch, logSearchResult } from './log.ts';
-import {
-  pastOperations,
-  pastOperationsRequest,
-  znodeVersions,
-  znodeVersionsRequest,
-} from './past-operations.ts';
+import { znodeVersions, znodeVersionsRequest } from './znode-versions.ts';
 
 export const historyCommands = {
-  'moment.list': {
-    description: 'Lists past operations on a subtree, from logs and backups.',
-    access: 'read',
-    timeoutMinutes: 10,
-    input: pastOperationsRequest,
-    output: pastOperations,
-  },
   'moment.get': {
     description: 'Returns one znode at two points in time.',
     access: 'read',

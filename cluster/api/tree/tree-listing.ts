@@ -36,12 +36,23 @@ export const listingRequest = z.object({
 });
 export type ListingRequest = z.infer<typeof listingRequest>;
 
+/** How a znode differs between two moments, from the earlier to the later one. */
+export const znodeDifference = z.object({
+  kind: z.enum(['created', 'changed', 'deleted']).nullable(),
+  /** It exists only at the other moment, and has the stat of that one. */
+  isAbsent: z.boolean(),
+  /** A descendant differs. */
+  isBelow: z.boolean(),
+});
+export type ZnodeDifference = z.infer<typeof znodeDifference>;
+
 export const listedChild = z.object({
   name: z.string(),
   /** Null if the child was deleted during the listing. */
   stat: znodeStat.nullable(),
   /** Null if no member could provide it. */
   nature: znodeLifetime.nullable(),
+  difference: znodeDifference.optional(),
 });
 export type ListedChild = z.infer<typeof listedChild>;
 

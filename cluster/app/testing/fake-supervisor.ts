@@ -157,7 +157,7 @@ export const noDrills: ConsoleDrills = {
   history: async () => ok([]),
   report: noDrill,
   document: noDrill,
-  recordings: { show: noDrill, read: noDrill, failures: async () => [] },
+  recordings: { show: noDrill, read: noDrill, failures: async () => [], treeOf: () => null },
   files: { list: noDrill, source: noDrill, check: noDrill, save: noDrill, remove: noDrill },
   campaigns: { list: noDrill, begin: noDrill, remove: noDrill },
   close: async () => undefined,

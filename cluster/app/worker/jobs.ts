@@ -9,11 +9,10 @@ import { backupJobs } from '#features/practice/backups/jobs.ts';
 import { takeBackupJob, verifyBackupJob } from '#features/practice/backups/worker/backup-jobs.ts';
 import { compareJob, planReplacementJob } from '#features/practice/backups/worker/compare-job.ts';
 import { exportJob } from '#features/practice/backups/worker/export-job.ts';
-import { historyJob, readPastValueJob } from '#features/practice/backups/worker/history-job.ts';
 import { importServerJob } from '#features/practice/backups/worker/import-job.ts';
 import { installJob } from '#features/practice/backups/worker/install-job.ts';
 import { replaceJob } from '#features/practice/backups/worker/replace-job.ts';
-import { compareZnodeJob, listChangesJob } from '#features/practice/backups/worker/restore-point-jobs.ts';
+import { compareZnodeJob, readPastValueJob } from '#features/practice/backups/worker/znode-jobs.ts';
 import { faultJobs } from '#features/practice/faults/jobs.ts';
 import { planDamageJob } from '#features/practice/faults/worker/plan-damage-job.ts';
 import { planZooKeeperDamageJob } from '#features/practice/faults/worker/plan-zookeeper-damage.ts';
@@ -31,6 +30,8 @@ import { prepareRehearsalJob } from '#features/practice/recovery/worker/rehearsa
 import { treeJobs } from '#features/practice/tree/jobs.ts';
 import { mergeJob } from '#features/practice/tree/worker/merge-job.ts';
 import { deleteJob, scanJob, searchJob, usageJob } from '#features/practice/tree/worker/tree-jobs.ts';
+import { historyJobs } from '#features/practice/tree-history/jobs.ts';
+import { serveHistoryJob } from '#features/practice/tree-history/worker/history-job.ts';
 import { remoteBackupJobs } from '#features/production/outage/backups/jobs.ts';
 import { diagnosisJobs } from '#features/production/outage/diagnosis/jobs.ts';
 import { diagnoseFolderJob } from '#features/production/outage/diagnosis/worker/diagnose-job.ts';
@@ -89,13 +90,14 @@ const handlers = new Map([
   handle(backupJobs.verifyBackup, verifyBackupJob),
   handle(backupJobs.importServer, importServerJob),
   handle(backupJobs.compareTrees, compareJob),
-  handle(backupJobs.listActs, listChangesJob),
   handle(backupJobs.readZnode, compareZnodeJob),
   handle(backupJobs.planReplacement, planReplacementJob),
   handle(backupJobs.replaceTree, replaceJob),
   handle(backupJobs.installTree, installJob),
   handle(backupJobs.mergeTree, mergeJob),
-  handle(backupJobs.readHistory, historyJob),
+  handle(historyJobs.serveHistory, (input, reportProgress) =>
+    serveHistoryJob(input, reportProgress, replies),
+  ),
   handle(backupJobs.readPast, readPastValueJob),
   handle(backupJobs.exportTree, exportJob),
   handle(treeJobs.searchTree, searchJob),

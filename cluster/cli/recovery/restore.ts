@@ -31,11 +31,13 @@ import {
 } from '../shared/bulk-write.ts';
 import {
   type FileOptions,
+  hasPointInTime,
+  noRemoteHistory,
   type PointInTimeOptions,
   requireOption,
+  resolvePoint,
   withFileOptions,
   withPointInTimeOptions,
-  zxidLimitOf,
 } from '../shared/file-options.ts';
 import { withInstance } from '../shared/instance-client.ts';
 import type { TargetClient } from '../shared/instance-connection.ts';
@@ -91,9 +93,7 @@ interface ExportOptions extends TreeOptions, FileOptions {
 export function addRestoreCommands(program: Command): void {
   const backup = addBackupCommands(program);
   withMergeOptions(
-    withPointInTimeOptions(withTreeOptions(backup.command('restore'), { writes: true }), {
-      acceptsTime: false,
-    }),
+    withPointInTimeOptions(withTreeOptions(backup.command('restore'), { writes: true })),
     'replace',
   )
     .description('restore the tree or a subtree from a backup or to a point in time')
@@ -128,11 +128,6 @@ export function addRestoreCommands(program: Command): void {
       ),
     );
 }
-
-export const noRemoteHistory = usageFailure(
-  'A connection gives access only to the current tree.',
-  'Omit --backup, --up-to and --before, or read a backup with --dir instead of --connection.',
-);
 
 const recreateHelp = 'also create what clients have deleted since an earlier run with this file';
 
@@ -202,13 +197,15 @@ async function restore(backup: string | undefined, options: RestoreOptions, comm
   if ((options.connection ?? options.allowWrites) !== undefined)
     return restoreSubtree(backup, options, command);
   requireOption(command, 'connection', ['newAcl']);
-  const upTo = zxidLimitOf(options);
   await withInstance(options, async ({ send }) => {
+    const point = await resolvePoint({ send }, options);
+    if (!point.ok) return point;
+    const upTo = point.value;
     if (backup === undefined && upTo === null)
       return fail(
         usageFailure(
           'No restore source was specified.',
-          'Specify a backup, or a zxid with --up-to or --before.',
+          'Specify a backup, or a zxid or a time with --up-to or --before.',
         ),
       );
     const request: RestoreRequest = {
@@ -228,7 +225,7 @@ async function restore(backup: string | undefined, options: RestoreOptions, comm
 /** Returns a subtree of a backup to a cluster that keeps running. */
 async function restoreSubtree(backup: string | undefined, options: RestoreOptions, command: Command) {
   const hasPath = command.getOptionValueSource('path') !== 'default';
-  if (backup === undefined || zxidLimitOf(options) !== null || !hasPath) {
+  if (backup === undefined || hasPointInTime(options) || !hasPath) {
     const what = 'With --connection, a restore takes a backup and --path, and no point in time.';
     const todo = cliMessage`To restore a whole backup, also on new hosts, run \`muster recover ssh://HOST ... --verify BACKUP\`.`;
     return reportFailure(usageFailure(what, todo), formatOf(options));
@@ -313,8 +310,7 @@ export function writeMerge(
 
 async function exportTree(path: string, output: Output, options: ExportOptions): Promise<void> {
   const backup = options.backup === undefined ? null : resolveBackup(options.backup);
-  const from = { backup, upTo: zxidLimitOf(options) };
-  if (options.connection !== undefined && (from.backup ?? from.upTo) !== null)
+  if (options.connection !== undefined && (backup !== null || hasPointInTime(options)))
     return reportFailure(noRemoteHistory, formatOf(options));
   const request = { path, file: output.file, replace: output.replace };
   const print = async (written: Result<ExportOutcome, CliFailure>) => {
@@ -343,15 +339,20 @@ async function exportTree(path: string, output: Output, options: ExportOptions):
     const checked = await checkOutputFile(request, inputs);
     if (!checked.ok) return reportFailure(toCliFailure(checked.error), formatOf(options));
     const { withFiles } = await import('../shared/open-files.ts');
-    return withFiles(options, async ({ send }) => print(await send('tree.export', { from, ...request })));
+    return withFiles(options, async ({ send }) =>
+      print(await send('tree.export', { from: { backup, upTo: null }, ...request })),
+    );
   }
-  await withTree(options, async (client) =>
-    print(
-      await (client.connection === null
-        ? client.send('tree.export', { from, ...request })
-        : finishTreeJob(client, await client.send('tree.read', { kind: 'export', ...request }), 'export')),
-    ),
-  );
+  await withTree(options, async (client) => {
+    if (client.connection !== null)
+      return print(
+        await finishTreeJob(client, await client.send('tree.read', { kind: 'export', ...request }), 'export'),
+      );
+    const point = await resolvePoint(client, options);
+    return point.ok
+      ? print(await client.send('tree.export', { from: { backup, upTo: point.value }, ...request }))
+      : point;
+  });
 }
 
 /** The exit code is 1 unless the destination matches the source and, for a move, the source is gone. */

@@ -1,7 +1,7 @@
 /** Prints the stages of one write, the notifications that it has caused, and its znodes before and after it. */
 
 import type { CommandInput } from '#api/commands.ts';
-import type { PastZnode, ZnodeVersions } from '#api/history/past-operations.ts';
+import type { PastZnode, ZnodeVersions } from '#api/history/znode-versions.ts';
 import type { RequestRow, WriteTrace } from '#api/traffic/requests.ts';
 import { formatAclEntry } from '#api/tree/acl.ts';
 import { hexId } from '#base/ids.ts';

@@ -2,9 +2,11 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { LogLocator } from '#api/history/log.ts';
 import type { CopiesSelection } from '#api/outage/data-copies.ts';
+import { ok, type Result } from '#base/result.ts';
 import { parseTimestamp } from '#base/timestamp.ts';
+import type { InstanceClient } from './instance-client.ts';
 import { collect, parseZxid } from './option-values.ts';
-import type { FormatOptions } from './outcome.ts';
+import { type CliFailure, type FormatOptions, usageFailure } from './outcome.ts';
 
 export interface PointInTimeOptions {
   readonly upTo?: LogLocator;
@@ -31,21 +33,17 @@ function parsePoint(text: string): LogLocator {
     : { kind: 'zxid', zxid: parseZxid(text) };
 }
 
-export function withPointInTimeOptions(command: Command, { acceptsTime = true } = {}): Command {
-  const [value, subject] = acceptsTime ? ['<zxid|time>', 'transaction or time'] : ['<zxid>', 'transaction'];
-  const parse = acceptsTime
-    ? parsePoint
-    : (text: string): LogLocator => ({ kind: 'zxid', zxid: parseZxid(text) });
+export function withPointInTimeOptions(command: Command): Command {
   return command
     .addOption(
-      new Option(`--up-to ${value}`, `use the state just after this ${subject}`)
-        .argParser(parse)
+      new Option('--up-to <zxid|time>', 'use the state just after this transaction or time')
+        .argParser(parsePoint)
         .conflicts('before'),
     )
-    .option(`--before ${value}`, `use the state just before this ${subject}`, parse);
+    .option('--before <zxid|time>', 'use the state just before this transaction or time', parsePoint);
 }
 
-/** With `hasPast`, a zxid is also valid without `--dir`. */
+/** With `hasPast`, the point in time can also be one of the local ensemble. */
 export function withFileOptions(
   command: Command,
   { hasPast = false, conflicts = ['backup', 'connection', 'data'] } = {},
@@ -56,10 +54,7 @@ export function withFileOptions(
     .option('--logs <path>', "with --dir: ZooKeeper's dataLogDir, if it differs from dataDir", collect)
     .option('--survivor <copy>', 'with --dir: the copy or history to read if the copies have diverged');
   return withPointInTimeOptions(command).hook('preAction', () => {
-    const { upTo, before } = command.opts<FileOptions>();
-    const isAllowed = hasPast && (upTo ?? before)?.kind !== 'time';
-    requireOption(command, 'dir', ['logs', 'survivor']);
-    if (!isAllowed) requireOption(command, 'dir', ['upTo', 'before'], hasPast ? ' with a time' : '');
+    requireOption(command, 'dir', ['logs', 'survivor', ...(hasPast ? [] : ['upTo', 'before'])]);
   });
 }
 
@@ -83,8 +78,22 @@ export function selectionOf({ survivor, upTo, before }: Omit<FileOptions, 'dir' 
   return { survivor: survivor ?? null, limit: at === undefined ? null : { at, isInclusive: at === upTo } };
 }
 
-/** The inclusive zxid limit. It need not be the zxid of an existing transaction. */
-export function zxidLimitOf({ upTo, before }: PointInTimeOptions): string | null {
-  if (before?.kind === 'zxid') return (BigInt(before.zxid) - 1n).toString();
-  return upTo?.kind === 'zxid' ? upTo.zxid : null;
+export const hasPointInTime = ({ upTo, before }: PointInTimeOptions): boolean =>
+  (upTo ?? before) !== undefined;
+
+/** The inclusive zxid limit on the local ensemble, or null without one. It need not be the zxid of a transaction. */
+export async function resolvePoint(
+  { send }: Pick<InstanceClient, 'send'>,
+  { upTo, before }: PointInTimeOptions,
+): Promise<Result<string | null, CliFailure>> {
+  const at = upTo ?? before;
+  if (at === undefined) return ok(null);
+  if (at.kind === 'zxid') return ok(String(BigInt(at.zxid) - (at === upTo ? 0n : 1n)));
+  const found = await send('history.locate', { at, isInclusive: at === upTo });
+  return found.ok ? ok(found.value.zxid) : found;
 }
+
+export const noRemoteHistory = usageFailure(
+  'A connection gives access only to the current tree.',
+  'Omit --backup, --up-to and --before, or read a backup or a data directory with --dir instead of --connection.',
+);

@@ -12,7 +12,7 @@ import {
   openTree,
 } from '#features/production/outage/file-browser/worker/open-copies.ts';
 import type { OpenState } from '#features/production/outage/file-browser/worker/open-state.ts';
-import { loadedTreeHandlers } from '#features/production/outage/file-browser/worker/tree-handlers.ts';
+import { stateHandlers } from '#features/production/outage/file-browser/worker/state-handlers.ts';
 import { copiesErrors } from '#i18n/messages/copies.en.ts';
 import type { CollectOptions } from '#zookeeper-files/input/collect-files.ts';
 import { currentFiles, resolveCopies } from '#zookeeper-files/input/resolve-paths.ts';
@@ -77,7 +77,7 @@ export function withFiles(
     );
     showStatus(null);
     markIncomplete(state.warnings);
-    const handlers = loadedTreeHandlers(state);
+    const handlers = stateHandlers(state);
     const send = async <Name extends CommandName>(name: Name, input: unknown) => {
       const response = await dispatchCommand(handlers, { name, input }, copiesErrors.readOnly);
       return response.ok ? ok(response.value as CommandOutput<Name>) : fail(toCliFailure(response.error));

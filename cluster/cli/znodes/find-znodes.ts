@@ -12,8 +12,13 @@ import { isValidPath } from '#base/path.ts';
 import { fail, ok } from '#base/result.ts';
 import type { TextEncoding } from '#base/text-encodings.ts';
 import { resolveBackup } from '../recovery/check-backups.ts';
-import { noRemoteHistory } from '../recovery/restore.ts';
-import { type FileOptions, withFileOptions, zxidLimitOf } from '../shared/file-options.ts';
+import {
+  type FileOptions,
+  hasPointInTime,
+  noRemoteHistory,
+  resolvePoint,
+  withFileOptions,
+} from '../shared/file-options.ts';
 import { parseSession } from '../shared/ids.ts';
 import { parseEncoding, parseSince } from '../shared/option-values.ts';
 import {
@@ -102,7 +107,7 @@ export function addFindCommand(program: Command): void {
 async function find(path: string, text: string, options: FindOptions, command: Command): Promise<void> {
   const from = {
     backup: options.backup === undefined ? null : resolveBackup(options.backup),
-    upTo: zxidLimitOf(options),
+    upTo: null,
   };
   const request: SearchRequest = {
     from,
@@ -122,14 +127,17 @@ async function find(path: string, text: string, options: FindOptions, command: C
   if (!isValidPath(path)) command.error(`"${path}" is not an absolute znode path`);
   if (options.dir !== undefined) return findInFiles(request, options);
   if (options.connection !== undefined) {
-    if ((from.backup ?? from.upTo) !== null) return reportFailure(noRemoteHistory, formatOf(options));
+    if (from.backup !== null || hasPointInTime(options))
+      return reportFailure(noRemoteHistory, formatOf(options));
     if (request.kinds.some((kind) => kind === 'container' || kind === 'ttl'))
       command.error(
         'a remote server reports container and TTL znodes as persistent; search its files with --dir',
       );
   }
   await withTree(options, async (client) => {
-    const started = await client.send('tree.search', request);
+    const point = await resolvePoint(client, options);
+    if (!point.ok) return point;
+    const started = await client.send('tree.search', { ...request, from: { ...from, upTo: point.value } });
     if (!started.ok) return started;
     const outcome = await finishTreeJob(client, started, 'search');
     if (!outcome.ok) return outcome;
@@ -141,13 +149,11 @@ async function find(path: string, text: string, options: FindOptions, command: C
 }
 
 async function findInFiles(request: SearchRequest, options: FindOptions): Promise<void> {
-  const { searchLoadedTree } = await import(
-    '#features/production/outage/file-browser/worker/tree-handlers.ts'
-  );
+  const { searchLoadedTree } = await import('#features/shared/znodes/worker/tree-handlers.ts');
   const { withFiles } = await import('../shared/open-files.ts');
   await withFiles(options, async (files) => {
     const matches: Matches = { found: 0, hits: [] };
-    const outcome = await searchLoadedTree(files, request, {
+    const outcome = await searchLoadedTree(files.loaded, request, {
       ...terminalReporter(),
       found(count, hits) {
         matches.found = count;

@@ -1,17 +1,31 @@
 /** `ls`, `get`, `stat` and `getacl`: reads znodes. */
 
 import { type Command, Option } from 'commander';
+import type { CommandOutput } from '#api/commands.ts';
 import { formatAclEntry } from '#api/tree/acl.ts';
 import type { ZnodeStat, ZnodeValue } from '#api/tree/znode.ts';
 import { hexId } from '#base/ids.ts';
 import { childrenPageMax } from '#base/limits.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import { decodeText, type TextEncoding } from '#base/text-encodings.ts';
-import { type FileOptions, withFileOptions } from '../shared/file-options.ts';
+import {
+  type FileOptions,
+  hasPointInTime,
+  noRemoteHistory,
+  resolvePoint,
+  withFileOptions,
+} from '../shared/file-options.ts';
 import type { InstanceClient } from '../shared/instance-client.ts';
 import { type TargetOptions, withTarget, withTargetOptions } from '../shared/instance-connection.ts';
 import { parseEncoding } from '../shared/option-values.ts';
-import { type CliFailure, exitCodes, formatOf, printLine, printResult } from '../shared/outcome.ts';
+import {
+  type CliFailure,
+  exitCodes,
+  formatOf,
+  printLine,
+  printResult,
+  reportFailure,
+} from '../shared/outcome.ts';
 import { muster } from '../shared/wording.ts';
 
 type ReadOptions = TargetOptions & FileOptions;
@@ -22,12 +36,12 @@ type Source = Pick<InstanceClient, 'send'>;
 const maxHexBytes = 256;
 
 export function addReadCommands(program: Command): void {
-  withFileOptions(withTargetOptions(program.command('ls')))
+  withFileOptions(withTargetOptions(program.command('ls')), { hasPast: true })
     .description('list the children of a znode, one per line')
     .argument('<path>', 'absolute path')
     .addHelpText(
       'after',
-      `\nExamples:\n  $ ${muster()} ls /\n  $ ${muster()} ls /brokers --dir zk1.tar.gz --before 0x10000002a`,
+      `\nExamples:\n  $ ${muster()} ls /\n  $ ${muster()} ls /services --before 2026-03-01T14:05:00Z\n  $ ${muster()} ls /brokers --dir zk1.tar.gz --before 0x10000002a`,
     )
     .action(async (path: string, options: ReadOptions) => {
       await withSource(path, options, async (client) => {
@@ -40,7 +54,7 @@ export function addReadCommands(program: Command): void {
         return ok(null);
       });
     });
-  withFileOptions(withTargetOptions(program.command('get')))
+  withFileOptions(withTargetOptions(program.command('get')), { hasPast: true })
     .description('print the data of a znode; raw bytes when redirected')
     .argument('<path>', 'absolute path')
     .addOption(
@@ -55,7 +69,7 @@ export function addReadCommands(program: Command): void {
         return value.ok ? printValue(value.value, options) : value;
       });
     });
-  withFileOptions(withTargetOptions(program.command('stat')))
+  withFileOptions(withTargetOptions(program.command('stat')), { hasPast: true })
     .description("print a znode's Stat")
     .argument('<path>', 'absolute path')
     .addHelpText('after', `\nExample:\n  $ ${muster()} stat /config --json | jq .stat.version`)
@@ -68,7 +82,7 @@ export function addReadCommands(program: Command): void {
       });
     });
 
-  withFileOptions(withTargetOptions(program.command('getacl')))
+  withFileOptions(withTargetOptions(program.command('getacl')), { hasPast: true })
     .description("print a znode's ACL, one entry per line, in the form that setacl takes")
     .argument('<path>', 'absolute path')
     .addHelpText('after', `\nExample:\n  $ ${muster()} getacl /config --connection staging`)
@@ -88,9 +102,25 @@ async function withSource(
   options: ReadOptions,
   action: (source: Source) => Promise<Result<null, CliFailure>>,
 ): Promise<void> {
-  return options.dir === undefined
-    ? withTarget(options, action)
-    : (await import('../shared/open-files.ts')).withFiles(options, action, [path]);
+  if (options.dir !== undefined)
+    return (await import('../shared/open-files.ts')).withFiles(options, action, [path]);
+  if (options.connection !== undefined && hasPointInTime(options))
+    return reportFailure(noRemoteHistory, formatOf(options));
+  return withTarget(options, async (client) => {
+    const point = await resolvePoint(client, options);
+    if (!point.ok) return point;
+    return action(point.value === null ? client : pastSource(client, point.value));
+  });
+}
+
+/** Sends the same reads to the tree of an earlier moment. */
+function pastSource({ send }: Source, at: string): Source {
+  return {
+    async send(name, input) {
+      const read = await send('history.send', { at, name, input });
+      return read.ok ? ok(read.value as CommandOutput<typeof name>) : read;
+    },
+  };
 }
 
 /** Reads page by page, so the result is not atomic if the children change meanwhile. */

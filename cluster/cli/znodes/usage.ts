@@ -6,8 +6,13 @@ import { clientFrameBytesMax, usageEntriesMax } from '#base/limits.ts';
 import { fail, ok } from '#base/result.ts';
 import type { LoadedTree } from '#features/shared/tree-files/worker/load-tree.ts';
 import { resolveBackup } from '../recovery/check-backups.ts';
-import { noRemoteHistory } from '../recovery/restore.ts';
-import { type FileOptions, withFileOptions, zxidLimitOf } from '../shared/file-options.ts';
+import {
+  type FileOptions,
+  hasPointInTime,
+  noRemoteHistory,
+  resolvePoint,
+  withFileOptions,
+} from '../shared/file-options.ts';
 import { integerParser } from '../shared/option-values.ts';
 import {
   exitCodes,
@@ -66,20 +71,28 @@ export function addUsageCommand(program: Command): void {
 async function measure(path: string, options: UsageOptions): Promise<void> {
   const { dir, top, depth = null, maxPacket: limitBytes = null } = options;
   const backup = options.backup === undefined ? null : resolveBackup(options.backup);
-  const upTo = zxidLimitOf(options);
   const format = formatOf(options);
-  if (options.connection !== undefined && (backup ?? upTo) !== null)
+  if (options.connection !== undefined && (backup !== null || hasPointInTime(options)))
     return reportFailure(noRemoteHistory, format);
   if (!usageQuery.shape.path.safeParse(path).success) {
     const advice = 'Specify an absolute znode path without a trailing slash. For a folder, use --dir.';
     return reportFailure(usageFailure(`"${path}" is not a znode path.`, advice), format);
   }
-  if (dir !== undefined || (backup !== null && isAbsolute(backup) && upTo === null)) {
+  if (dir !== undefined || (backup !== null && isAbsolute(backup) && !hasPointInTime(options))) {
     const { requestedLimit } = await import('#features/shared/znodes/usage-limit.ts');
     return measureFiles({ path, top, depth, limit: requestedLimit(limitBytes) }, options);
   }
   await withTree(options, async (client) => {
-    const request = { kind: 'usage', from: { backup, upTo }, path, top, depth, limitBytes } as const;
+    const point = await resolvePoint(client, options);
+    if (!point.ok) return point;
+    const request = {
+      kind: 'usage',
+      from: { backup, upTo: point.value },
+      path,
+      top,
+      depth,
+      limitBytes,
+    } as const;
     const measured = await finishTreeJob(client, await client.send('tree.read', request), 'usage');
     if (!measured.ok) return measured;
     const { kind: _, ...usage } = measured.value;

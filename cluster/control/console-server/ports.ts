@@ -154,6 +154,8 @@ interface DrillRecordings {
   show(run: string): CommandResult<'recording.show'>;
   read(input: { readonly run: string; readonly part: number }): CommandResult<'recording.read'>;
   failures(run: string): Promise<readonly RecordedFailure[]>;
+  /** The folder with the snapshots and logs of a run, or null if they are not kept. */
+  treeOf(run: string): string | null;
 }
 
 interface DrillFiles {

@@ -56,6 +56,8 @@ export interface JobRunnerOptions {
   /** Path of the member script. The job script is in the same folder. */
   readonly memberModule: string;
   readonly dataFolder: string;
+  /** Begins the names of its files, if the data folder has another runner. */
+  readonly filePrefix?: string;
 }
 
 export interface JobOptions {
@@ -143,11 +145,11 @@ export class JobRunner {
     { slot, job, input }: { readonly slot: number; readonly job: RunningJob; readonly input: unknown },
     { timeoutMs, progress, signal }: JobOptions,
   ): Promise<Result<unknown, ApiError>> {
-    const { spawn, memberModule, dataFolder } = this.#options;
+    const { spawn, memberModule, dataFolder, filePrefix = '' } = this.#options;
     const name = job.kind;
     const folder = jobFolder(dataFolder);
-    const recordFile = join(folder, `${slot}.json`);
-    const outputFile = join(folder, `${slot}.log`);
+    const recordFile = join(folder, `${filePrefix}${slot}.json`);
+    const outputFile = join(folder, `${filePrefix}${slot}.log`);
     const exited = deferred();
     let result: Result<unknown, ApiError> | null = null;
     try {

@@ -10,6 +10,7 @@
  *   proxies.*                  the output and the pid of the ZooKeeper engine's proxy process
  *   faults/                    injected faults and the data needed to heal them
  *   backups/                   backups and their schedule
+ *   history/                   hard links to the snapshots and logs that give the past of the tree
  *   archive/                   old data directories, retained until the operator prunes them
  *
  * An absent or empty folder is new. Any other folder without a readable `ensemble.json` is left untouched.
@@ -108,6 +109,10 @@ export function memberFolders(path: string, id: number): MemberFolders {
     processFile: join(member, 'process.json'),
     bootFile: join(member, 'life.json'),
   };
+}
+
+export function historyFolder(path: string): string {
+  return join(path, 'history');
 }
 
 export function proxyFiles(path: string): Pick<MemberFolders, 'outputFile' | 'processFile'> {
@@ -224,5 +229,9 @@ function unreadableFolder(folder: string, { kind, problem }: UnreadableFile): St
 
 /** The ensemble's record and its members' data directories. */
 export function storedPaths(path: string, members: readonly { readonly id: number }[]): readonly string[] {
-  return [join(path, recordFileName), ...members.map(({ id }) => memberFolders(path, id).data)];
+  return [
+    join(path, recordFileName),
+    historyFolder(path),
+    ...members.map(({ id }) => memberFolders(path, id).data),
+  ];
 }

@@ -35,6 +35,8 @@ export interface RunningDrillOptions {
   readonly measured: RunRecord['measured'];
   /** Builds the report and stores it with the recording. */
   readonly saveReport: (record: RunRecord, recording: Uint8Array, sleeps: Sleeps) => DrillReport;
+  /** The folder of the stored report that receives the members' files. */
+  readonly treeFolder: string;
   /** Awaited after the report is stored and before the run's console closes. */
   readonly beforeClose: () => Promise<void>;
 }

@@ -1,6 +1,7 @@
 /** Implements the `drill.*` commands: catalogue, current run and history. */
 
 import { randomInt } from 'node:crypto';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CommandInput, CommandOutput } from '#api/commands.ts';
 import { countSafePasses, type DrillReport } from '#api/drills/drill-report.ts';
@@ -30,7 +31,7 @@ import { CustomDrills } from './custom-drills.ts';
 import { renderStoredReport } from './document.ts';
 import { missingApplicationError, missingSoftwareError } from './drill-instance.ts';
 import type { InstanceContext } from './drill-options.ts';
-import type { DrillHistory } from './history.ts';
+import { type DrillHistory, treeFolder } from './history.ts';
 import { operatorHandlers } from './operator-handlers.ts';
 import { DrillRecordings } from './recordings.ts';
 import { refused } from './refused.ts';
@@ -133,6 +134,7 @@ export class DrillService implements ConsoleDrills {
         if (!this.#closing.signal.aborted) outcome = { result, isUnsafe, total };
         return report;
       },
+      treeFolder: join(history.folderOf(run), treeFolder),
       beforeClose: async () => {
         if (!this.#closing.signal.aborted) await sleep(closeDelayMs);
       },

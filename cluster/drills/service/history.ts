@@ -24,6 +24,8 @@ const retainedRunsMax = 500;
 const draftMaxMs = 60 * 60 * 1_000;
 const draftSuffix = '.draft';
 const files = { report: 'report.json', summary: 'summary.json', recording: 'recording.bin' } as const;
+/** Holds the snapshots and logs of a run's members. */
+export const treeFolder = 'tree';
 const storedReport = { ...drillReportKind, schema: drillReport };
 const storedSummary = { ...runSummaryKind, schema: pastRun.nullable() };
 /** Recordings are much larger than reports, so fewer are retained. */
@@ -128,7 +130,8 @@ export class DrillHistory {
     for (const { path } of [...abandoned, ...old]) rmSync(path, { recursive: true, force: true });
     for (const { path, atMs } of folders.slice(retainedRecordingsMax)) {
       if (!existsSync(join(path, files.recording))) continue;
-      rmSync(join(path, files.recording), { force: true });
+      for (const name of [treeFolder, files.recording])
+        rmSync(join(path, name), { recursive: true, force: true });
       // The deletion updates the folder's time, which would make this run the newest.
       utimesSync(path, new Date(atMs), new Date(atMs));
     }

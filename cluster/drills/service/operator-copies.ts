@@ -1,9 +1,11 @@
 /** Finds the copies that the operator has made of a drill's data, by their content: of its files, and of its tree. */
+
 import { realpathSync, type Stats, statSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import { z } from 'zod';
 import { decimalId } from '#api/bytes.ts';
 import { ServerDirectory } from '#control/drivers/zookeeper/server-directory.ts';
+import { historyFolder } from '#control/supervisor/data-folder.ts';
 import { fieldOf } from '#drills/actions/action-context.ts';
 import { entriesOf } from './database-files.ts';
 import { contains, contentsOf, type Fingerprint } from './file-content.ts';
@@ -133,8 +135,12 @@ export class OperatorCopies {
   #files({ originals, madeByMs }: CopyQuery): readonly File[] {
     const idOf = ({ dev, ino }: Stats) => `${dev} ${ino}`;
     const seen = new Set(originals.flatMap((path) => statOf(path)?.stats ?? []).map(idOf));
-    // A fault keeps the files that it has removed, for its undo.
-    const faults = join(statOf(this.#dataFolder)?.path ?? this.#dataFolder, 'faults', sep);
+    // A fault keeps the files that it has removed, for its undo, and the history those that a restore has replaced.
+    const dataFolder = statOf(this.#dataFolder)?.path ?? this.#dataFolder;
+    const isMusters = (path: string) =>
+      [join(dataFolder, 'faults'), historyFolder(dataFolder)].some((own) =>
+        join(path, sep).startsWith(own + sep),
+      );
     const places = [
       dirname(new ServerDirectory(this.#dataFolder, 1).path),
       ...[...this.#places].flatMap(expandPath),
@@ -144,7 +150,7 @@ export class OperatorCopies {
       const queue = [{ path: place, depth: 0 }];
       for (const { path, depth } of queue) {
         const file = statOf(path);
-        if (file === null || seen.has(idOf(file.stats)) || join(file.path, sep).startsWith(faults)) continue;
+        if (file === null || seen.has(idOf(file.stats)) || isMusters(file.path)) continue;
         const { stats } = file;
         const isOwn = place === places[0];
         if (!isOwn && (depth > 0 || stats.isFile()) && stats.ctimeMs < this.#startedAtMs - timeMarginMs)

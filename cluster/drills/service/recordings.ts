@@ -9,7 +9,7 @@ import { composeOn } from '#drills/localize.ts';
 import { reportEvents } from '#drills/report/events.ts';
 import { toWallTime } from '#drills/sleep.ts';
 import { readFailures, readOutline, readPart } from '#features/practice/recording/recording-file.ts';
-import type { DrillHistory } from './history.ts';
+import { type DrillHistory, treeFolder } from './history.ts';
 
 export class DrillRecordings {
   readonly #history: DrillHistory;
@@ -32,6 +32,10 @@ export class DrillRecordings {
     const file = this.#history.recordingOf(run);
     const failures = file === null ? null : await readFailures(file);
     return failures?.ok ? failures.value : [];
+  }
+
+  treeOf(run: string): string | null {
+    return this.#history.fileOf(run, treeFolder);
   }
 
   async read(request: {

@@ -199,6 +199,7 @@ export class RunningDrill {
       const recording = encodeRecording(await instance.finishRecording());
       const record = await this.#debrief(instance, this.#ending, endStateCheck);
       const report = this.#options.saveReport(record, recording, this.#clock.sleeps());
+      await instance.supervisor.history.saveTo(this.#options.treeFolder);
       this.#verification = null;
       this.dispatch({ kind: 'debriefed' });
       await this.#options.beforeClose();

@@ -36,7 +36,19 @@ export interface NewZnode {
 
 export type VisitedZnode = Znode & Pick<ZnodeRow, 'name' | 'peekData' | 'copyAsciiName' | 'parentRow'>;
 
+/** Follows the writes to a tree. Only `created` is called after its write. */
+export interface TreeObserver {
+  created(znode: Znode): void;
+  removing(znode: Znode): void;
+  settingData(znode: Znode, change: { readonly data: Uint8Array | null; readonly version: number }): void;
+  settingAcl(znode: Znode): void;
+  settingChildStats(znode: Znode): void;
+  /** The writes of a `multi` have been undone. */
+  rolledBack(): void;
+}
+
 export class Tree {
+  observer: TreeObserver | null = null;
   readonly #heap: ZnodeHeap;
   readonly #totals = new TreeTotals();
   #journal: Undo[] | null = null;
@@ -155,6 +167,7 @@ export class Tree {
     const parent = mutable(input.parent);
     const { path, data } = input;
     const acl = this.internAcl(input.acl);
+    this.observer?.settingChildStats(parent);
     this.#beforeChange(parent);
     parent.setWord(wordAt.childrenCreated, parent.childrenCreated + 1);
     parent.setNumber(numberAt.pzxid, stamp.zxid);
@@ -183,6 +196,8 @@ export class Tree {
     assert(znode.childCount === 0, 'cannot remove a znode with children');
     const { parent } = znode;
     assert(parent !== null, 'the root cannot be removed');
+    this.observer?.settingChildStats(parent);
+    this.observer?.removing(znode);
     this.#beforeChange(parent);
     parent.setNumber(numberAt.pzxid, zxid);
     this.#totals.include(parent);
@@ -199,6 +214,7 @@ export class Tree {
     stamp: TxnStamp,
   ): void {
     const znode = mutable(target);
+    this.observer?.settingData(znode, change);
     this.#beforeChange(znode);
     const before = { at: znode.word(wordAt.dataAt), length: znode.dataLength };
     if (this.#journal === null) this.#heap.arena.free(before.at, before.length);
@@ -215,6 +231,7 @@ export class Tree {
 
   setAcl(target: Znode, change: { readonly acl: readonly Acl[]; readonly aversion: number }): void {
     const znode = mutable(target);
+    this.observer?.settingAcl(znode);
     this.#beforeChange(znode);
     this.#heap.replaceAcl(znode, this.internAcl(change.acl));
     znode.setWord(wordAt.aversion, change.aversion);
@@ -238,6 +255,7 @@ export class Tree {
   /** For replaying a ZooKeeper transaction log over a fuzzy snapshot. */
   setChildStats(target: Znode, stats: Pick<Znode, 'childrenCreated' | 'pzxid'>): void {
     const znode = mutable(target);
+    this.observer?.settingChildStats(znode);
     this.#beforeChange(znode);
     znode.setWord(wordAt.childrenCreated, stats.childrenCreated);
     znode.setNumber(numberAt.pzxid, stats.pzxid);
@@ -265,6 +283,7 @@ export class Tree {
     assert(journal !== null, 'no journal to roll back');
     this.#journal = null;
     for (let undo = journal.pop(); undo !== undefined; undo = journal.pop()) this.#undo(undo);
+    this.observer?.rolledBack();
   }
 
   /** Starts an image. `onZnode` receives each current znode once, before it changes or is removed. */
@@ -316,6 +335,7 @@ export class Tree {
     this.#totals.hashData(znode, data);
     this.#attach(znode);
     if (fields.owner === containerOwner && fields.childrenCreated > 0) this.#totals.expiry.markEmpty(znode);
+    this.observer?.created(znode);
     return znode;
   }
 

@@ -99,7 +99,8 @@ interface Header {
   readonly last: LogPoint;
 }
 
-function readHeader(bytes: Uint8Array, { offset, seed }: FramePosition): Header | null {
+/** Returns null if no valid header is at that position. */
+export function readHeader(bytes: Uint8Array, { offset, seed }: FramePosition): Header | null {
   if (bytes.length - offset < frameHeaderBytes) return null;
   const reader = new ByteReader(bytes.subarray(offset, offset + frameHeaderBytes));
   if (reader.readUint32() !== magic || reader.readUint32() !== offset) return null;

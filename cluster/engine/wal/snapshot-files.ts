@@ -16,6 +16,8 @@ export const snapshotFolder = 'snapshots';
 const namePattern = /^\d{15}-\d{7}\.snap$/;
 const unfinishedPattern = /^(\d{15}-\d{7}\.snap)\.(new|part|progress)$/;
 
+export const isSnapshotName = (file: string): boolean => namePattern.test(file);
+
 export interface SnapshotScan {
   /** Newest first. Only the first is fully verified. */
   readonly readable: readonly SnapshotReader[];
@@ -27,7 +29,7 @@ export function scanSnapshots(disk: Disk, identity: Identity): SnapshotScan {
   const readable: SnapshotReader[] = [];
   const damaged: WalError[] = [];
   for (const file of disk.list(snapshotFolder).toReversed()) {
-    if (!namePattern.test(file)) continue;
+    if (!isSnapshotName(file)) continue;
     const opened = openNamed(disk, `${snapshotFolder}/${file}`, identity);
     const error = opened.ok ? (readable.length === 0 ? opened.value.verify() : null) : opened.error;
     if (error !== null) damaged.push(error);

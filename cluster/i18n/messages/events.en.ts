@@ -100,6 +100,7 @@ export const eventsMessages = defineMessages('events', {
   backupTaken: 'backup of {znodes} znodes taken and verified',
   backupGap:
     'gap in restore coverage: the log was compacted between two backups. Take backups more often, or retain more of the log (--log-kept).',
+  historyNotRetained: 'older snapshots and logs cannot be kept for the history of the tree',
   backupFailed: 'backup error',
   treeRestored: '{path} was restored or imported',
   treeDeleted: '{path} was deleted recursively',

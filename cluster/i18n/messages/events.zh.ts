@@ -95,6 +95,7 @@ export const events: Translation<typeof eventsMessages> = {
   backupTaken: '已备份并校验 {znodes} 个 Znode',
   backupGap:
     '上一次备份之后日志已被压缩：两次备份之间的时刻无法再恢复。请更频繁地备份，或保留更多日志（--log-kept）。',
+  historyNotRetained: '无法为数据树的历史保留较早的快照和日志',
   backupFailed: '备份出错',
   treeRestored: '{path} 已还原或导入',
   treeDeleted: '{path} 及其下内容已删除',

@@ -156,7 +156,7 @@ export async function readPartialDirectory(files: ServerFiles): Promise<ServerTr
 }
 
 /** Logs stay in `dataDir` when `dataLogDir` is set later. */
-const logsOf = ({ place, logs }: Pick<ServerFiles, 'place' | 'logs'>): readonly DataFile[] =>
+export const logsOf = ({ place, logs }: Pick<ServerFiles, 'place' | 'logs'>): readonly DataFile[] =>
   [...new Set([logs ?? place, place])]
     .flatMap((folder) => listDataFiles(folder, 'log'))
     .sort((a, b) => a.zxid - b.zxid);
@@ -307,7 +307,7 @@ function transactionAt(target: number, files: readonly DataFile[]): Txn | null {
 }
 
 /** Also yields the transaction `after` itself if it is read. Throws `UnusableFile` on a gap in the zxids. */
-function* transactionsAfter(
+export function* transactionsAfter(
   after: number,
   { files, passedOver }: { readonly files: readonly DataFile[]; readonly passedOver: DisplayText[] },
   keepsData = false,

@@ -362,7 +362,6 @@ export const en = {
   'copies.compare': 'Compare',
   'copies.status': 'Files as of zxid {zxid}',
   'copies.undecided': 'No history chosen',
-  'copies.showBefore': 'Show the znodes before this',
   'copies.intact': 'Intact',
   'copies.damaged': 'Damaged',
   'copies.dataUnknown': 'Unknown',

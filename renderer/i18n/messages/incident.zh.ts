@@ -346,7 +346,6 @@ export const zh = {
   'copies.compare': '比较',
   'copies.status': '截至 zxid {zxid} 的文件',
   'copies.undecided': '尚未选择历史',
-  'copies.showBefore': '查看此事务之前的 znode',
   'copies.intact': '完好',
   'copies.damaged': '已损坏',
   'copies.dataUnknown': '未知',

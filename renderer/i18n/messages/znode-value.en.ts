@@ -2,7 +2,6 @@
 export const en = {
   'znode.about': 'Znode details',
   'znode.locked': 'No permission to read this znode',
-  'znode.showHistory': 'Show history',
   'znode.view.yaml': 'YAML',
   'znode.view.xml': 'XML',
   'kind.ephemeralHelp': 'Deleted when its owner session ends. Cannot have children.',

@@ -5,7 +5,6 @@ import type { en } from './znode-value.en.ts';
 export const zh = {
   'znode.about': 'Znode 详情',
   'znode.locked': '控制台无权读取该 Znode',
-  'znode.showHistory': '查看历史',
   'znode.view.yaml': 'YAML',
   'znode.view.xml': 'XML',
   'kind.ephemeralHelp': '所属会话结束时删除，不能有子节点。',

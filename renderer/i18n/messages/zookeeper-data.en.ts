@@ -72,8 +72,6 @@ export const en = {
     one: '{count} data watch in total',
     other: '{count} data watches in total',
   },
-  'history.range@zookeeper': 'The snapshots and logs go back to {zxid}. Earlier history is unavailable.',
-  'history.inLog@zookeeper': 'zxid {index}',
   'backups.noneHelp@zookeeper':
     'A backup contains the entire tree, read from the files of one server. Clients are not interrupted.',
   'backups.gaps@zookeeper': {

@@ -66,8 +66,6 @@ export const zh = {
   'sessions.watches@zookeeper': '数据监听',
   'sessions.watchesOf@zookeeper': '{count} 个数据监听',
   'sessions.watchTotal@zookeeper': '共 {count} 个数据监听',
-  'history.range@zookeeper': '快照和日志可追溯到 {zxid}，更早的历史不可用。',
-  'history.inLog@zookeeper': 'zxid {index}',
   'backups.noneHelp@zookeeper': '备份包含整棵树，读取自一台服务器的文件。备份期间客户端不受影响。',
   'backups.gaps@zookeeper': '{count} 段时间没有事务日志覆盖',
   'restore.noQuorum@zookeeper': '目前没有领导者。恢复子树需要法定人数，但仍可替换整棵树。',

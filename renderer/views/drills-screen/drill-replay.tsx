@@ -1,4 +1,5 @@
 /** The Overview of a finished drill, at any moment of its recording. */
+
 import { type ReactNode, useEffect, useMemo } from 'react';
 import type { Lanes } from '#api/history/timeline.ts';
 import { describeTimeline } from '#api/timeline/describe-timeline.ts';
@@ -19,6 +20,7 @@ import { OverviewTabs } from '../overview-screen/overview-tabs.tsx';
 import { ObservedAccount } from '../shared/account/observed-account.tsx';
 import { useQuery } from '../shared/commands/use-query.ts';
 import { useOperations } from '../shared/context/operations-context.tsx';
+import { TimeLink } from '../shared/moments/moment-links.tsx';
 import { reportMarkKinds } from '../shared/replay/marks.ts';
 import { PlaybackControls } from '../shared/replay/playback-controls.tsx';
 import { ReplayBanner } from '../shared/replay/replay-banner.tsx';
@@ -102,7 +104,14 @@ export function DrillReplay({ run, atMs: routeMs }: { readonly run: string; read
           { value: 'members', label: t('lanes.members'), content: tableOf(<MemberTable />) },
           { value: 'workload', label: t('workload.title'), content: tableOf(<LazyWorkload />) },
         ]}
-        tools={<PlaybackControls replay={replay} marks={marks} />}
+        tools={
+          <>
+            <span className="mr-2 text-xs whitespace-nowrap">
+              <TimeLink atMs={displayMs}>{t('past.treeAt')}</TimeLink>
+            </span>
+            <PlaybackControls replay={replay} marks={marks} />
+          </>
+        }
         recorded={{
           timeline: <RecordingTimeline lanes={lanes} replay={replay} story={marks} originMs={faultMs} />,
           events: <StepsPanel steps={steps} atMs={displayMs} onSeek={seek} />,

@@ -1,4 +1,4 @@
-/** Shown for a path that does not exist. Offers to create the znode or view its history. */
+/** Shown for a path that does not exist: what has become of it, and the ways to bring it back. */
 
 import { useState } from 'react';
 import { escapeControls } from '#base/command-text.ts';
@@ -16,9 +16,10 @@ import { DialogBoundary } from '#renderer/ui/dialog.tsx';
 import { Message } from '#renderer/ui/message.tsx';
 import { useCan } from '../shared/capabilities/use-can.ts';
 import { useTreeTasks } from './bulk/tree-tasks.tsx';
+import { ChangesPanel } from './changes/changes-panel.tsx';
 import { CreateDialog } from './create/create-dialog.tsx';
 import { DraftPanel } from './edit/draft-panel.tsx';
-import { HistoryPanel } from './history/history-panel.tsx';
+import { FateText } from './past/fate-text.tsx';
 import { useHasBackups } from './transfer/use-has-backups.ts';
 
 export function MissingZnode(props: {
@@ -27,7 +28,6 @@ export function MissingZnode(props: {
 }) {
   const t = useTranslate();
   const [creating, setCreating] = useState(false);
-  const [showHistory, setShowHistory] = useState(false);
   const { path, last } = props.znode;
   const isBeingWritten = useSelect(({ treeJobs }) => isPendingTarget(treeJobs, path));
   const parent = parentPath(path);
@@ -57,21 +57,25 @@ export function MissingZnode(props: {
         detail={
           <>
             <p className="font-mono text-xs break-all">{escapeControls(path)}</p>
-            <p className="mt-1">
-              {t('znode.absentHelp')} {last !== null && t('znode.absentWas', { version: last.stat.version })}
-            </p>
+            <div className="mt-1">
+              {hasHistory ? (
+                <FateText key={path} path={path} at={null} />
+              ) : (
+                <>
+                  {t('znode.absentHelp')}{' '}
+                  {last !== null && t('znode.absentWas', { version: last.stat.version })}
+                </>
+              )}
+            </div>
           </>
         }
       >
         <div className="mt-1 flex flex-wrap items-center justify-center gap-2">
-          <Button changes tone="primary" onClick={() => setCreating(true)}>
+          <Button changes tone={hasHistory ? 'plain' : 'primary'} onClick={() => setCreating(true)}>
             {t('znode.createHere')}
           </Button>
           {hasBackups && (
             <Button onClick={() => startTask({ kind: 'restore', path })}>{t('tree.restore')}</Button>
-          )}
-          {hasHistory && !showHistory && (
-            <Button onClick={() => setShowHistory(true)}>{t('znode.showHistory')}</Button>
           )}
           <a
             href={routeHash({ screen: 'znodes', path: parent })}
@@ -81,9 +85,9 @@ export function MissingZnode(props: {
           </a>
         </div>
       </Message>
-      {showHistory && (
-        <div className="m-2.5 mt-0 flex min-h-0 grow flex-col rounded-lg border border-line bg-surface">
-          <HistoryPanel key={path} path={path} current={null} />
+      {hasHistory && (
+        <div className="m-2.5 mt-0 flex min-h-0 grow basis-1/2 flex-col rounded-lg border border-line bg-surface">
+          <ChangesPanel key={path} path={path} current={null} />
         </div>
       )}
       {creating && (

@@ -6,7 +6,7 @@ import { parentPath } from '#base/path.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { routeHash } from '#renderer/store/route.ts';
 import { pathOf } from '#renderer/store/selection.ts';
-import { selectIsPractice, selectPath } from '#renderer/store/selectors.ts';
+import { selectIsPractice, selectPast, selectPath } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { isChanged } from '#renderer/store/znode-edit.ts';
 import { IconButton } from '#renderer/ui/button.tsx';
@@ -25,6 +25,7 @@ export function PathBar(props: {
   const { open } = usePanes();
   const path = useSelect(selectPath);
   const isPractice = useSelect(selectIsPractice);
+  const isPresent = useSelect(selectPast) === null;
   const expanded = useSelect((state) => state.tree.expanded);
   const refresh = () => {
     for (const expandedPath of expanded) dispatch({ kind: 'directory.refreshed', path: expandedPath });
@@ -58,7 +59,7 @@ export function PathBar(props: {
       <IconButton label={t('znodes.refresh')} onClick={refresh}>
         <RefreshCw size="0.875rem" aria-hidden />
       </IconButton>
-      {isPractice && <SampleData />}
+      {isPractice && isPresent && <SampleData />}
       <UnsavedElsewhere />
     </div>
   );

@@ -1,6 +1,9 @@
 /** Side panel with the tree and search tabs and the progress of bulk operations. */
+
 import { FlaskConical, Import, LayoutDashboard, Undo2 } from 'lucide-react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import { selectShowsRun } from '#renderer/store/selectors.ts';
+import { useSelect } from '#renderer/store/store-context.tsx';
 import { IconButton } from '#renderer/ui/button.tsx';
 import { Tabs } from '#renderer/ui/tabs.tsx';
 import { JobList } from './bulk/job-list.tsx';
@@ -13,6 +16,7 @@ export function SidePanel() {
   const t = useTranslate();
   const { panel, show, startTask } = useTreeTasks();
   const isRemote = useIsRemote();
+  if (useSelect(selectShowsRun)) return <ZnodeTree />;
   return (
     <>
       <Tabs

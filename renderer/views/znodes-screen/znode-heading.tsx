@@ -1,7 +1,7 @@
 /** Header of a znode pane: path, type, and create, edit and delete buttons. */
 
 import { FilePlus2, Pencil, Trash2 } from 'lucide-react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { ZnodeLifetime } from '#api/tree/tree-listing.ts';
 import type { ZnodeValue } from '#api/tree/znode.ts';
 import { escapeControls } from '#base/command-text.ts';
@@ -35,6 +35,8 @@ export function ZnodeHeading(props: {
   readonly value: ZnodeValue;
   readonly nature: ZnodeLifetime | null;
   readonly isEditing: boolean;
+  /** Replaces the buttons that change the znode. */
+  readonly actions?: ReactNode;
 }) {
   const t = useTranslate();
   const { dispatch } = useOperations();
@@ -61,33 +63,37 @@ export function ZnodeHeading(props: {
         </span>
       )}
       <div className="ml-auto flex gap-2">
-        <Button
-          changes
-          icon={<FilePlus2 size="0.875rem" aria-hidden />}
-          disabled={isEphemeral}
-          title={t(isEphemeral ? 'error.noChildrenForEphemerals' : 'znode.create')}
-          onClick={() => setDialog('create')}
-        >
-          <span className={labelClass}>{t('znode.create')}</span>
-        </Button>
-        <Button
-          changes
-          icon={<Pencil size="0.875rem" aria-hidden />}
-          title={t('znode.edit')}
-          disabled={props.isEditing}
-          onClick={edit}
-        >
-          <span className={labelClass}>{t('znode.edit')}</span>
-        </Button>
-        <Button
-          changes
-          icon={<Trash2 size="0.875rem" aria-hidden />}
-          disabled={isReserved}
-          title={t(isReserved ? 'delete.reserved' : 'znode.delete')}
-          onClick={() => setDialog('delete')}
-        >
-          <span className={labelClass}>{t('znode.delete')}</span>
-        </Button>
+        {props.actions ?? (
+          <>
+            <Button
+              changes
+              icon={<FilePlus2 size="0.875rem" aria-hidden />}
+              disabled={isEphemeral}
+              title={t(isEphemeral ? 'error.noChildrenForEphemerals' : 'znode.create')}
+              onClick={() => setDialog('create')}
+            >
+              <span className={labelClass}>{t('znode.create')}</span>
+            </Button>
+            <Button
+              changes
+              icon={<Pencil size="0.875rem" aria-hidden />}
+              title={t('znode.edit')}
+              disabled={props.isEditing}
+              onClick={edit}
+            >
+              <span className={labelClass}>{t('znode.edit')}</span>
+            </Button>
+            <Button
+              changes
+              icon={<Trash2 size="0.875rem" aria-hidden />}
+              disabled={isReserved}
+              title={t(isReserved ? 'delete.reserved' : 'znode.delete')}
+              onClick={() => setDialog('delete')}
+            >
+              <span className={labelClass}>{t('znode.delete')}</span>
+            </Button>
+          </>
+        )}
       </div>
       <EncodedName name={baseName(path)} />
       {dialog === 'create' && (

@@ -1,4 +1,5 @@
 /** Pane for one znode, with Data, ACL, Changes, Watchers and Stat tabs. */
+
 import { Pencil } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { ZnodeLifetime } from '#api/tree/tree-listing.ts';
@@ -7,11 +8,10 @@ import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { ZnodeTab } from '#renderer/store/action.ts';
 import type { Draft } from '#renderer/store/draft.ts';
 import type { SelectedZnode } from '#renderer/store/selection.ts';
-import { selectIsServed } from '#renderer/store/selectors.ts';
+import { selectIsServed, selectPast } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Banner } from '#renderer/ui/banner.tsx';
 import { Message } from '#renderer/ui/message.tsx';
-import { Segmented } from '#renderer/ui/segmented.tsx';
 import { type Tab, Tabs } from '#renderer/ui/tabs.tsx';
 import { useCan } from '../shared/capabilities/use-can.ts';
 import { useOperations } from '../shared/context/operations-context.tsx';
@@ -19,23 +19,28 @@ import { FailureText } from '../shared/text/failure-text.tsx';
 import { AccessDenied } from './acl/access-denied.tsx';
 import { AclPanel } from './acl/acl-panel.tsx';
 import { ChangesPanel } from './changes/changes-panel.tsx';
+import { WatchedChanges } from './changes/watched-changes.tsx';
 import { DraftPanel } from './edit/draft-panel.tsx';
-import { HistoryPanel } from './history/history-panel.tsx';
 import { MissingZnode } from './missing-znode.tsx';
 import { usePane } from './panes/pane-context.tsx';
 import { PaneDiff } from './panes/pane-diff.tsx';
+import { PastPane } from './past/past-pane.tsx';
 import { StatPanel } from './stat/stat-panel.tsx';
 import { useZnodeType } from './stat/use-znode-type.ts';
 import { DataPanel } from './value/data-panel.tsx';
 import { useDecodedValue } from './value/use-decoded-value.ts';
 import { WatchersPanel } from './watchers-panel.tsx';
 import { ZnodeHeading } from './znode-heading.tsx';
+import { ZnodeLayout } from './znode-layout.tsx';
 
 export function ZnodePane() {
   const t = useTranslate();
   const { index } = usePane();
   const { znode } = useSelect(({ selection }) => selection.panes[index] ?? selection.panes[0]);
   const draft = useSelect((state) => (znode.kind === 'none' ? null : (state.drafts.get(znode.path) ?? null)));
+  const past = useSelect(selectPast);
+  if (past?.at && znode.kind !== 'none')
+    return <PastPane key={znode.path} path={znode.path} past={{ ...past, at: past.at }} />;
   switch (znode.kind) {
     case 'none':
       return null;
@@ -94,7 +99,6 @@ function LoadedZnode(props: {
   const { znode, draft } = props;
   const t = useTranslate();
   const nature = useZnodeType(znode.value);
-  const { isOnlyPane } = usePane();
   // Watches do not fire while the ensemble is unavailable, so the value may be stale.
   const isServed = useSelect(selectIsServed);
   return (
@@ -105,22 +109,9 @@ function LoadedZnode(props: {
         </Banner>
       )}
       <ZnodeHeading value={znode.value} nature={nature} isEditing={draft !== null} />
-      <div className="flex min-h-0 grow gap-2.5 px-2.5 pb-2.5">
-        <section
-          // With several panes, the enclosing section has the label.
-          aria-label={isOnlyPane ? znode.path : undefined}
-          className="flex min-w-0 grow flex-col overflow-hidden rounded-lg border border-line bg-surface"
-        >
-          <ZnodeTabs value={znode.value} draft={draft} nature={nature} />
-        </section>
-        <section
-          aria-label={isOnlyPane ? t('znode.stat') : undefined}
-          className="hidden w-60 shrink-0 overflow-y-auto rounded-lg border border-line bg-surface @4xl:block"
-        >
-          <h2 className="px-3 pt-2 text-sm font-semibold">{t('znode.stat')}</h2>
-          <StatPanel value={znode.value} nature={nature} />
-        </section>
-      </div>
+      <ZnodeLayout value={znode.value} nature={nature}>
+        <ZnodeTabs value={znode.value} draft={draft} nature={nature} />
+      </ZnodeLayout>
     </div>
   );
 }
@@ -135,7 +126,6 @@ function ZnodeTabs(props: {
   const { index, isOnlyPane } = usePane();
   const selectedTab = useSelect(({ selection }) => (selection.panes[index] ?? selection.panes[0]).tab);
   const hasHistory = useCan('past');
-  const canWatch = useCan('client');
   const hasSessions = useCan('sessions');
   const { value, draft, nature } = props;
   const all: readonly (Tab<ZnodeTab> | false)[] = [
@@ -152,10 +142,14 @@ function ZnodeTabs(props: {
       content: draft === null ? <DataPanel value={value} /> : <DraftPanel draft={draft} current={value} />,
     },
     { value: 'acl', label: t('znode.acl'), content: <AclPanel key={value.path} value={value} /> },
-    (hasHistory || canWatch) && {
-      value: hasHistory && selectedTab !== 'changes' ? 'history' : 'changes',
+    {
+      value: 'changes',
       label: t('watch.title'),
-      content: <ChangesTab key={value.path} value={value} />,
+      content: hasHistory ? (
+        <ChangesTab key={value.path} value={value} />
+      ) : (
+        <WatchedChanges path={value.path} />
+      ),
     },
     hasSessions && {
       value: 'watchers',
@@ -186,36 +180,6 @@ function ZnodeTabs(props: {
   );
 }
 
-/** The past versions of the znode, or its changes as they happen. */
 function ChangesTab({ value }: { readonly value: ZnodeValue }) {
-  const t = useTranslate();
-  const { dispatch } = useOperations();
-  const { index } = usePane();
-  const isLive = useSelect(
-    ({ selection }) => (selection.panes[index] ?? selection.panes[0]).tab === 'changes',
-  );
-  const hasHistory = useCan('past');
-  const canWatch = useCan('client');
-  return (
-    <>
-      {hasHistory && canWatch && (
-        <div className="px-3 pt-2">
-          <Segmented<ZnodeTab>
-            label={t('watch.title')}
-            value={isLive ? 'changes' : 'history'}
-            choices={[
-              { value: 'history', label: t('history.title') },
-              { value: 'changes', label: t('watch.live') },
-            ]}
-            onChoose={(tab) => dispatch({ kind: 'znodeTab.chosen', pane: index, tab })}
-          />
-        </div>
-      )}
-      {isLive || !hasHistory ? <ChangesPanel path={value.path} /> : <HistoryTab value={value} />}
-    </>
-  );
-}
-
-function HistoryTab({ value }: { readonly value: ZnodeValue }) {
-  return <HistoryPanel path={value.path} current={useDecodedValue(value)} />;
+  return <ChangesPanel path={value.path} current={useDecodedValue(value)} />;
 }

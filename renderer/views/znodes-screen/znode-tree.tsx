@@ -2,7 +2,7 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { parentPath } from '#base/path.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import { selectIsLive, selectPath } from '#renderer/store/selectors.ts';
+import { selectIsLive, selectPath, selectShowsRun } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import type { TreeState } from '#renderer/store/tree.ts';
 import { layoutTree, positionOf, rowAt, type TreeLayout } from '#renderer/store/tree-layout.ts';
@@ -31,10 +31,9 @@ export function ZnodeTree() {
   const { open } = usePanes();
   const tree = useSelect((state) => state.tree);
   const selected = useSelect(selectPath);
+  const showsRun = useSelect(selectShowsRun);
   const layout = useMemo(() => layoutTree(tree), [tree]);
-  const hasLoadFailure = [...tree.expanded].some(
-    (path) => (tree.directories.get(path)?.failure ?? null) !== null,
-  );
+  const hasLoadFailure = [...tree.expanded].some((path) => hasFailed(tree, path));
   const [menu, setMenu] = useState<MenuTarget | null>(null);
   const element = useRef<HTMLDivElement>(null);
   const visibleRange = useRef({ first: 0, last: 0 });
@@ -91,12 +90,13 @@ export function ZnodeTree() {
           return treeRow?.kind === 'znode' ? treeRow.name : null;
         }}
         onChoose={(choice) => {
+          if (tree.past !== null) return;
           const paths = applySelection(choice, tree.selected, pathAt);
           if (paths !== tree.selected) dispatch({ kind: 'tree.chosen', paths });
         }}
         onMenu={(row, position) => {
           const path = pathAt(row);
-          if (path !== null) setMenu({ path, position });
+          if (path !== null && !showsRun) setMenu({ path, position });
         }}
       />
       <ZnodeMenu target={menu} returnTo={element} onClose={() => setMenu(null)} />
@@ -105,6 +105,12 @@ export function ZnodeTree() {
       <SelectionBar />
     </>
   );
+}
+
+/** An expanded znode need not exist at every moment. */
+function hasFailed({ directories, past }: TreeState, path: string): boolean {
+  const failure = directories.get(path)?.failure ?? null;
+  return failure !== null && (past === null || failure.code !== 'noNode');
 }
 
 /** The root is excluded from multi-selection. */

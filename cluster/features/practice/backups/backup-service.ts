@@ -2,14 +2,9 @@
 
 import { copyFile } from 'node:fs/promises';
 import { basename } from 'node:path';
-import type { CommandInput, CommandOutput } from '#api/commands.ts';
+import type { CommandInput } from '#api/commands.ts';
 import type { Outcome } from '#api/errors.ts';
-import type {
-  PastOperations,
-  PastOperationsRequest,
-  ZnodeVersions,
-  ZnodeVersionsRequest,
-} from '#api/history/past-operations.ts';
+import type { ZnodeVersions, ZnodeVersionsRequest } from '#api/history/znode-versions.ts';
 import type {
   BackupCheck,
   BackupList,
@@ -23,7 +18,6 @@ import type {
   ServerImport,
   TreeDifference,
 } from '#api/recovery/backups.ts';
-import type { ZnodeHistory } from '#api/tree/znode-commands.ts';
 import type { PermittedRollback } from '#api/workload/workload.ts';
 import { fail, ok } from '#base/result.ts';
 import { tryFileOperation } from '#control/jobs/file-errors.ts';
@@ -43,13 +37,11 @@ import { backupJobs } from './jobs.ts';
 import { Restorer } from './restorer.ts';
 import { Schedule } from './schedule.ts';
 import { TreeSources } from './sources.ts';
-
-type HistoryRequest = CommandInput<'znode.history'>;
-type PastRequest = CommandInput<'znode.getAt'>;
-type PastValue = CommandOutput<'znode.getAt'>;
+import type { TreeEnvironment } from './tree-engine.ts';
 
 export interface BackupServiceOptions extends ChangeEnvironment {
   readonly offline: JobRunner;
+  readonly history: TreeEnvironment['history'];
   readonly event: (event: NewEvent) => void;
   /** Runs the replacement of the whole tree, so that the account does not take its stops for a failure. */
   readonly duringRestore: <Value>(restore: () => Promise<Value>) => Promise<Value>;
@@ -211,10 +203,6 @@ export class BackupService {
     return this.sources.run(backupJobs.compareTrees, { from: before.value, to: after.value, path });
   }
 
-  async listChanges(request: PastOperationsRequest): Outcome<PastOperations> {
-    return this.sources.run(backupJobs.listActs, { ...request, live: await this.sources.current() });
-  }
-
   async compareZnode({ from, to, path }: ZnodeVersionsRequest): Outcome<ZnodeVersions> {
     const before = await this.sources.resolve(from);
     if (!before.ok) return before;
@@ -249,15 +237,17 @@ export class BackupService {
     return this.sources.run(backupJobs.exportTree, { source: source.value, path, file, ensemble });
   }
 
-  /** Lists the changes to a znode that logs and backups still cover. */
-  async history({ path, count }: HistoryRequest): Outcome<ZnodeHistory> {
-    return this.sources.run(backupJobs.readHistory, { moment: await this.sources.current(), path, count });
+  /** Whether a restore up to that zxid would find the znode. */
+  async hasPastZnode(path: string, upTo: string): Promise<boolean> {
+    const source = await this.sources.resolve({ backup: null, upTo });
+    const past = source.ok
+      ? await this.sources.run(backupJobs.readPast, { source: source.value, path })
+      : source;
+    return past.ok && past.value !== null;
   }
 
-  /** Reads a znode as of a zxid. The result is null if it did not exist. */
-  async readPastValue({ path, zxid }: PastRequest): Outcome<PastValue> {
-    const source = await this.sources.resolve({ backup: null, upTo: zxid });
-    return source.ok ? this.sources.run(backupJobs.readPast, { source: source.value, path }) : source;
+  get backupFiles(): readonly string[] {
+    return [...this.#backupStore.files];
   }
 
   /** Sets and returns the schedule. Pass null to only read it. */

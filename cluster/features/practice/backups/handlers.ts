@@ -16,13 +16,10 @@ export function backupHandlers(backups: BackupService) {
     'backup.restore': (input) => backups.restorer.restore(input),
     'backup.schedule': ({ schedule }) => backups.schedule(schedule),
     'backup.import': (input) => backups.import(input),
-    'moment.list': (input) => backups.listChanges(input),
     'moment.get': (input) => backups.compareZnode(input),
     'tree.plan': (input) => backups.restorer.planImport(input),
     'tree.fileValue': ({ file, path }) =>
       backups.sources.run(backupJobs.readPast, { source: backups.sources.fileSource(file), path }),
     'tree.import': (input) => backups.restorer.import(input),
-    'znode.history': (input) => backups.history(input),
-    'znode.getAt': (input) => backups.readPastValue(input),
   } satisfies Handlers;
 }

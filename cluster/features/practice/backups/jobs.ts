@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { decimalId } from '#api/bytes.ts';
-import { pastOperations, pastOperationsRequest, znodeVersions } from '#api/history/past-operations.ts';
+import { znodeVersions } from '#api/history/znode-versions.ts';
 import {
   backupName,
   backupTitle,
@@ -17,7 +17,7 @@ import {
   treeDifference,
 } from '#api/recovery/backups.ts';
 import { deletion, searchHit, treeOperationView } from '#api/tree/tree-operations.ts';
-import { znodeCommands, znodeHistory } from '#api/tree/znode-commands.ts';
+import { znodeCommands } from '#api/tree/znode-commands.ts';
 import { defineJobs } from '#control/jobs/jobs.ts';
 import { ensembleSource, jobSource, serverDirectories } from '#features/shared/tree-files/source.ts';
 import { importsLocation } from './import-records.ts';
@@ -71,7 +71,6 @@ export const backupJobs = defineJobs({
     input: z.object({ from: jobSource, to: jobSource, path: z.string() }),
     output: treeDifference,
   },
-  listActs: { input: pastOperationsRequest.extend({ live: ensembleSource }), output: pastOperations },
   readZnode: {
     input: z.object({ from: jobSource, to: jobSource, path: z.string() }),
     output: znodeVersions,
@@ -123,10 +122,6 @@ export const backupJobs = defineJobs({
     }),
     /** `path` is the destination. */
     output: restorePlan.extend({ path: z.string(), differing: z.number(), source: deletion.nullable() }),
-  },
-  readHistory: {
-    input: z.object({ moment: ensembleSource, path: z.string(), count: z.number() }),
-    output: znodeHistory,
   },
   readPast: {
     input: z.object({ source: jobSource, path: z.string() }),

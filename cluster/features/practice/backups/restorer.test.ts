@@ -14,6 +14,7 @@ import type { NewEvent } from '#control/supervisor/event-history.ts';
 import { MemberProcesses } from '#control/supervisor/member-processes.ts';
 import type { SpawnPort } from '#control/supervisor/spawn-port.ts';
 import { leads, sampleMembers } from '#control/supervisor/testing/sample-ensemble.ts';
+import type { HistorySource } from '#features/shared/tree-files/source.ts';
 import type { Merge } from '../client-history/histories.ts';
 import { BackupStore } from './backup-store.ts';
 import { Restorer } from './restorer.ts';
@@ -63,7 +64,7 @@ function createRestorer(script: (readonly JobMessage[])[]) {
   const offline = new JobRunner({ spawn, memberModule: '/nowhere/member.js', dataFolder });
   const restorer = new Restorer({
     ...environment,
-    sources: new TreeSources({ ...environment, offline, backupStore: new BackupStore(dataFolder) }),
+    sources: new TreeSources({ ...environment, offline, backupStore: new BackupStore(dataFolder), history }),
     takeSafetyBackup: async () => fail(conflict),
     event: (event) => events.push(event),
     duringRestore: (restore) => restore(),
@@ -78,6 +79,15 @@ function createRestorer(script: (readonly JobMessage[])[]) {
   return { restorer, events, merges };
 }
 
+const history = async () =>
+  ok<HistorySource>({
+    engine: 'raft',
+    cluster: '1',
+    directories: [],
+    committed: [],
+    replacements: [],
+    backups: [],
+  });
 const noLoss = { count: 0, doubt: null, operations: [], omitted: 0 };
 const conflict: ApiError = {
   code: 'refused',

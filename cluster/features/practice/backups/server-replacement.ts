@@ -17,6 +17,7 @@ import { waitForLeader } from '#control/supervisor/wait-for-leader.ts';
 import { isInFolder } from '#features/shared/tree-files/in-folder.ts';
 import { zookeeperDataErrors, zookeeperDataMessages } from '#i18n/messages/zookeeper-data.en.ts';
 import { configuredDirectories } from '#zookeeper-files/input/configured-directories.ts';
+import { EnsembleFiles } from '../tree-history/ensemble-files.ts';
 import type { ReplacedServer } from './jobs.ts';
 
 interface DataFolder {
@@ -46,12 +47,20 @@ export async function locateServers({ path, record }: DataFolder): Outcome<Repla
 /** Runs `write` while all servers are stopped, and then waits for a leader. */
 export async function replaceServerFiles<Value>(
   environment: ChangeEnvironment,
-  servers: readonly ReplacedServer[],
+  { kind, servers }: { readonly kind: 'restore' | 'recovery'; readonly servers: readonly ReplacedServer[] },
   write: () => Outcome<Value>,
 ): Outcome<Value & { readonly archived: string[] }> {
   const { memberProcesses, ensembleStore } = environment;
   const running = memberProcesses.members.filter(({ isDown }) => !isDown);
-  const written = await memberProcesses.whileAllDown(write);
+  const files = new EnsembleFiles(environment);
+  const end = await files.readEnd();
+  const written = await memberProcesses.whileAllDown(async () => {
+    // A repair must not depend on the history. Without these files, it shows a gap instead of the last writes.
+    const retained = await tryFileOperation(() => files.retainAll());
+    const done = await write();
+    if (retained.ok && done.ok) await tryFileOperation(() => files.retained.markReplaced({ kind, ...end }));
+    return done;
+  });
   if (!written.ok) {
     await Promise.all(running.map((member) => member.start()));
     return written;

@@ -44,7 +44,9 @@ export class TreeSources {
     const file = backup === null ? null : this.#options.backupStore.find(backup);
     if (backup !== null && file === null) return fail(backupErrors.notFound({ backup }));
     if (file !== null && upTo === null) return ok({ kind: 'file', file });
-    return ok({ ...(await this.current()), upTo, from: file });
+    const history = upTo !== null && file === null ? await this.#options.history() : null;
+    if (history?.ok === false) return history;
+    return ok({ ...(await this.current()), upTo, from: file, ...(history && { history: history.value }) });
   }
 
   run<Definition extends Job>(

@@ -1,17 +1,18 @@
 /** The two steps of backup and restore that depend on the engine: locating the tree, and replacing it. */
 
-import type { ApiError } from '#api/errors.ts';
+import type { ApiError, Outcome } from '#api/errors.ts';
 import type { BackupView, RestoreOutcome } from '#api/recovery/backups.ts';
 import type { PermittedRollback } from '#api/workload/workload.ts';
 import type { Result } from '#base/result.ts';
 import type { JobRunner } from '#control/jobs/job-runner.ts';
 import type { ChangeEnvironment } from '#control/supervisor/environment.ts';
-import type { EnsembleSource, JobSource } from '#features/shared/tree-files/source.ts';
+import type { EnsembleSource, HistorySource, JobSource } from '#features/shared/tree-files/source.ts';
 import type { BackupStore } from './backup-store.ts';
 
 export interface TreeEnvironment extends ChangeEnvironment {
   readonly offline: JobRunner;
   readonly backupStore: BackupStore;
+  readonly history: () => Outcome<HistorySource>;
 }
 
 export interface Replacement {

@@ -36,7 +36,7 @@ export const zooKeeperEngine: TreeEngine = {
     const servers = await locateServers(ensembleStore);
     if (!servers.ok) return servers;
     const fromMs = Date.now();
-    return replaceServerFiles(environment, servers.value, async () => {
+    return replaceServerFiles(environment, { kind: 'restore', servers: servers.value }, async () => {
       // Clients kept writing after the first safety backup. If this one fails, the archive has their writes.
       const last = await takeSafetyBackup(null);
       const epochSeen = Math.max(view().term, highestEpochSeen(ensembleStore));

@@ -81,6 +81,11 @@ export class SessionHistory {
     return this.#live.get(id) ?? this.#expired.get(id) ?? this.#closed.get(id);
   }
 
+  /** The live sessions, and the ended ones that are still remembered. */
+  get all(): readonly ObservedSession[] {
+    return [...this.#live.values(), ...this.#expired.values(), ...this.#closed.values()];
+  }
+
   readonly identify: IdentifySession = (id) =>
     this.get(id) ?? { name: messages.application({ id: hexId(id) }), role: 'application' };
 

@@ -1,10 +1,10 @@
 /** Archives the ensemble of a data folder and records a new, empty one in its place. */
 
-import { cpSync, existsSync, renameSync } from 'node:fs';
+import { cpSync, existsSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fail, ok, type Result } from '#base/result.ts';
 import { portsFileOf } from '#control/drivers/zookeeper/server-ports.ts';
-import { archivePath, saveRecord } from '#control/supervisor/data-folder.ts';
+import { archivePath, historyFolder, saveRecord } from '#control/supervisor/data-folder.ts';
 import type { EnsembleRecord } from '#control/supervisor/ensemble-file.ts';
 import type { StartError } from '#control/supervisor/failures.ts';
 import { makeFolder } from '#control/supervisor/make-folder.ts';
@@ -45,6 +45,7 @@ export async function resetFolder(
     for (const [name, folder] of Object.entries(folders))
       if (existsSync(folder)) renameSync(folder, join(target, name));
     syncFolder(target);
+    rmSync(historyFolder(path), { recursive: true, force: true });
   } catch (failure) {
     return fail(supervisorErrors.folderUnusable({ folder: path, problem: errorText(failure) }));
   }

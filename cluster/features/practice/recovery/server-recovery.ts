@@ -59,12 +59,16 @@ export async function recoverServers(
   const operation = member === null ? 'rebuild' : 'recovery';
   event({ kind: `${operation}Started`, level: 'warn', member, facts: { zxid } });
   const fromMs = Date.now();
-  const replaced = await replaceServerFiles(environment, servers.value, async () => {
-    const written = await run(plan.id);
-    if (written.ok) environment.losses.installed(kept, term * epochZxids);
-    if (written.ok && !plan.isComplete) environment.onRollback({ zxid, fromMs, toMs: Date.now() });
-    return written;
-  });
+  const replaced = await replaceServerFiles(
+    environment,
+    { kind: 'recovery', servers: servers.value },
+    async () => {
+      const written = await run(plan.id);
+      if (written.ok) environment.losses.installed(kept, term * epochZxids);
+      if (written.ok && !plan.isComplete) environment.onRollback({ zxid, fromMs, toMs: Date.now() });
+      return written;
+    },
+  );
   if (!replaced.ok) {
     event({ kind: `${operation}Failed`, level: 'error', member, facts: { reason: replaced.error.what } });
     return replaced;

@@ -10,12 +10,13 @@ import { listRequests } from './list-requests.ts';
 import type { RequestContext } from './request-filter.ts';
 import { traceWrite } from './trace-write.ts';
 
+export function requestContext(clients: ClientService): RequestContext {
+  return { clients, describe: clients.source.isDrill ? describeDrillClient : describeClient };
+}
+
 /** A reset replaces the clients, so each command looks them up. */
 export function requestHandlers(accounts: { readonly clients: ClientService }) {
-  const context = (): RequestContext => {
-    const { clients } = accounts;
-    return { clients, describe: clients.source.isDrill ? describeDrillClient : describeClient };
-  };
+  const context = () => requestContext(accounts.clients);
   return {
     'client.list': async (input) => listClients(context(), input),
     'watch.fired': async (input) => listFiredWatches(context(), input),

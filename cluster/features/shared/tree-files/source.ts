@@ -2,12 +2,32 @@
 import { z } from 'zod';
 import { decimalId } from '#api/bytes.ts';
 
+export const serverDirectories = z.object({ data: z.string(), logs: z.string() });
+
+/** The files from which the past of an ensemble is read. */
+export const historySource = z.object({
+  engine: z.enum(['raft', 'zookeeper']),
+  /** The hexadecimal cluster ID. Null is that of the first directory. */
+  cluster: z.string().nullable(),
+  /** In order of preference. They include the retained files that the members have deleted. */
+  directories: z.array(serverDirectories),
+  /** Zxids that members have applied. */
+  committed: z.array(z.number()),
+  replacements: z.array(
+    z.object({ kind: z.enum(['restore', 'recovery']), afterZxid: z.number(), atMs: z.number() }),
+  ),
+  backups: z.array(z.string()),
+});
+export type HistorySource = z.infer<typeof historySource>;
+
 const sourceFields = {
   kind: z.literal('own'),
   /** Target zxid, or null for the state at `settled`. */
   upTo: decimalId.nullable(),
   /** With `upTo`: the backup to replay from, possibly of another ensemble. Null selects one automatically. */
   from: z.string().nullable(),
+  /** With `upTo`: has the moments that the members' files and the backups no longer give. */
+  history: historySource.optional(),
 } as const;
 
 const raftSource = z.object({
@@ -25,8 +45,6 @@ const raftSource = z.object({
   backups: z.array(z.string()),
 });
 export type RaftSource = z.infer<typeof raftSource>;
-
-export const serverDirectories = z.object({ data: z.string(), logs: z.string() });
 
 const zooKeeperSource = z.object({
   ...sourceFields,

@@ -16,6 +16,7 @@ import { OperationText, ResultText } from '../../shared/client-display/request-c
 import { ZnodeLink } from '../../shared/client-display/znode-link.tsx';
 import { usePolledQuery } from '../../shared/commands/use-polled-query.ts';
 import { useQuery } from '../../shared/commands/use-query.ts';
+import { TimeLink } from '../../shared/moments/moment-links.tsx';
 import { FailureText } from '../../shared/text/failure-text.tsx';
 import { useFormats } from '../../shared/text/use-formats.ts';
 import { MultiParts } from './multi-parts.tsx';
@@ -128,6 +129,13 @@ function Details(props: {
         className="flex min-w-0 grow flex-col gap-2 overflow-y-auto px-3 pb-3 *:shrink-0"
       >
         <Facts row={row} />
+        {zxid === undefined && (
+          <p className="text-xs">
+            <TimeLink atMs={row.atMs} path={row.path ?? '/'}>
+              {t('past.treeAt')}
+            </TimeLink>
+          </p>
+        )}
         {trace !== undefined && <TraceChart trace={trace} />}
         {trace?.notes.map((note) => (
           <p key={String(note)} className="text-xs text-ink-2">

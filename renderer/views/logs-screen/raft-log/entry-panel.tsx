@@ -14,9 +14,9 @@ import { useSelect } from '#renderer/store/store-context.tsx';
 import { IconButton } from '#renderer/ui/button.tsx';
 import { ScrollRegion } from '#renderer/ui/scroll-region.tsx';
 import { RestoreLink } from '../../recovery-screen/backups/restore-link.tsx';
-import { StateBeforeButton } from '../../recovery-screen/copies/state-before-button.tsx';
 import { useCan } from '../../shared/capabilities/use-can.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
+import { MomentLinks } from '../../shared/moments/moment-links.tsx';
 import { EntryDetails } from './entry-details.tsx';
 import { CommitStatus, cellsAt, type MemberCell, ReplicaList } from './entry-replication.tsx';
 import { ResultDescription } from './entry-result.tsx';
@@ -54,7 +54,8 @@ export function EntryPanel({ index, onClose }: { readonly index: number; readonl
           >
             <EntryDetails entry={entry} />
             <ResultDescription entry={entry} />
-            {showsFiles ? <StateBeforeButton entry={entry} /> : <RestoreLink entry={entry} />}
+            {entry.zxid !== null && <MomentLinks path={entry.path} zxid={entry.zxid} />}
+            {!showsFiles && <RestoreLink entry={entry} />}
             {entry.operation !== 'corrupt' && (
               <CommitStatus entry={entry} cells={cells} hasConflict={variants.length > 1} />
             )}

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { PastOperations } from '#api/history/past-operations.ts';
+import type { PastOperations } from '#api/history/znode-versions.ts';
 import type { BackupView, RestorePlan } from '#api/recovery/backups.ts';
 import { noon } from '#renderer/store/testing/samples.ts';
 import { ScriptedConsole } from '../../testing/scripted-console.tsx';

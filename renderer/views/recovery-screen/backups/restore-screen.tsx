@@ -51,8 +51,8 @@ export function RestoreScreen(props: {
           </Banner>
         </div>
       )}
-      <RunningJobs except="listActs" />
-      <div className="grid grow items-start gap-2.5 @4xl:grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
+      <RunningJobs />
+      <div className="grid grow items-start gap-2.5 @4xl:grid-cols-[minmax(0,1fr)_minmax(0,1fr)]">
         <RestorePointsPanel list={list} backup={backup} restoring={restoring} />
         {isSelected ? (
           <RestorePanel

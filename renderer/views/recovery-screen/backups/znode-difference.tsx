@@ -1,7 +1,7 @@
 /** Compares one znode's value and ACL across two trees. Binary values show only their sizes. */
 
 import { useMemo } from 'react';
-import type { PastZnode } from '#api/history/past-operations.ts';
+import type { PastZnode } from '#api/history/znode-versions.ts';
 import type { TreeSource } from '#api/recovery/backups.ts';
 import { escapeControls } from '#base/command-text.ts';
 import { decodeBytes, strictUtf8 } from '#renderer/format/bytes.ts';

@@ -9,6 +9,7 @@ import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { allRequests } from '#renderer/store/clients-route.ts';
 import { entryRoutes, type Route, routeHash } from '#renderer/store/route.ts';
 import { MusterCommand } from '../context/host-context.tsx';
+import { TimeLink } from '../moments/moment-links.tsx';
 import { useFormats } from '../text/use-formats.ts';
 
 export function AccountDetails(props: {
@@ -54,6 +55,7 @@ export function AccountDetails(props: {
       <AccountSection title={t('account.discarded')}>{changeRows(true)}</AccountSection>
       <p className="flex flex-wrap gap-x-4 *:min-h-6">
         <Link to={requests}>{t('requests.ofAccount')}</Link>
+        <TimeLink atMs={failure.atMs - 1}>{t('past.beforeFailure')}</TimeLink>
         <Link to={entryRoutes.log}>{t('account.compareLogs')}</Link>
       </p>
     </section>

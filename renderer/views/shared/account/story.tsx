@@ -1,4 +1,5 @@
 /** The events of a failure in their order, and one line for each of the worst affected clients. */
+
 import { CircleCheck, Hourglass, RotateCw, TriangleAlert } from 'lucide-react';
 import type { Lanes, TimeRange } from '#api/history/timeline.ts';
 import { markKindOf } from '#api/timeline/describe-timeline.ts';
@@ -9,6 +10,7 @@ import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { LaneIcon } from '#renderer/ui/timeline/timeline-chart.tsx';
 import { ClientLink } from '../client-display/client-link.tsx';
+import { TimeLink } from '../moments/moment-links.tsx';
 
 const verdictStyles = {
   kept: { icon: CircleCheck, color: 'text-ok' },
@@ -25,6 +27,8 @@ export function Story(props: { readonly lanes: Lanes; readonly period: TimeRange
   const localize = useLocalize();
   const { lanes, period } = props;
   const events = storyEvents(lanes, period);
+  const offsetOf = (atMs: number) =>
+    atMs - period.fromMs < 1 ? '0' : `+${localize(durationText(atMs - period.fromMs))}`;
   return (
     <>
       <ol
@@ -35,9 +39,9 @@ export function Story(props: { readonly lanes: Lanes; readonly period: TimeRange
           // biome-ignore lint/suspicious/noArrayIndexKey: several events can have the same time and text.
           <li key={index} className="contents">
             <span className="text-right whitespace-nowrap text-ink-3">
-              {event.atMs - period.fromMs < 1
-                ? '0'
-                : `+${localize(durationText(event.atMs - period.fromMs))}`}
+              <TimeLink atMs={event.atMs} fallback={offsetOf(event.atMs)}>
+                {offsetOf(event.atMs)}
+              </TimeLink>
             </span>
             <LaneIcon {...markStyles[markKindOf(event)]} />
             <span>

@@ -9,6 +9,7 @@ import type { DisplayText } from '#i18n/message.ts';
 import { useLocalize, useTranslate } from '#renderer/i18n/language-context.tsx';
 import { clientRoute } from '#renderer/store/clients-route.ts';
 import { routeHash } from '#renderer/store/route.ts';
+import { selectShowsRun } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { useCan } from '../capabilities/use-can.ts';
 import { useLastKnown } from '../commands/use-last-known.ts';
@@ -21,7 +22,9 @@ export const clientKey = ({ id }: Pick<ClientReference, 'id'>): string => `#${id
 
 /** The clients of a recorded drill or of an incident are not those of this console. */
 export function useHasClientPages(): boolean {
-  const isOwnEnsemble = useSelect(({ route }) => route.screen !== 'drills' && route.screen !== 'diagnose');
+  const isOwnEnsemble = useSelect(
+    (state) => state.route.screen !== 'drills' && state.route.screen !== 'diagnose' && !selectShowsRun(state),
+  );
   return useCan('sessions') && isOwnEnsemble;
 }
 
@@ -53,13 +56,14 @@ export function ClientLink(props: {
 /** A session is missing until it has loaded, and if the servers do not list it. `failure` then says why. */
 export function useSessionsById(ids: readonly string[]) {
   const only = [...new Set(ids)].sort().slice(0, sessionsListedMax);
-  const isEnabled = useCan('sessions') && only.length > 0;
+  const showsRun = useSelect(selectShowsRun);
+  const isEnabled = useCan('sessions') && only.length > 0 && !showsRun;
   const { query } = useQuery(
     'session.list',
     { after: null, count: sessionsListedMax, only },
     { everyMs: refreshMs, isEnabled },
   );
-  const list = useLastKnown(query.last?.value);
+  const list = useLastKnown(showsRun ? undefined : query.last?.value);
   return {
     sessions: useMemo(() => new Map(list?.sessions.map((session) => [session.id, session])), [list]),
     failure: query.kind === 'failed' ? query.failure : null,
@@ -69,12 +73,14 @@ export function useSessionsById(ids: readonly string[]) {
 /** Names the client of a session. The record of requests also knows those whose session has ended. */
 export function useClientName(id: string, session?: SessionView): DisplayText {
   const t = useTranslate();
-  const isEnabled = useCan('requests') && session?.owner === undefined;
+  const showsRun = useSelect(selectShowsRun);
+  const isEnabled = useCan('requests') && session?.owner === undefined && !showsRun;
   const { query } = useQuery(
     'client.list',
     { client: hexId(id), count: 1 },
     { everyMs: refreshMs, isEnabled },
   );
+  if (showsRun) return hexId(id);
   return (
     (session?.owner ?? query.last?.value.clients[0])?.name ??
     (session?.isOwn ? t('sessions.own') : (session?.name ?? addressOf(session) ?? hexId(id)))

@@ -79,7 +79,7 @@ export function AclPanel({ value }: { readonly value: ZnodeValue }) {
   );
 }
 
-function AclTable({ acl }: { readonly acl: readonly ZnodeAcl[] }) {
+export function AclTable({ acl }: { readonly acl: readonly ZnodeAcl[] }) {
   const t = useTranslate();
   return (
     <table className="w-full">

@@ -1,233 +1,95 @@
-/** Changes tab: live changes to a znode or subtree, each with a diff. */
-
-import { Eye, EyeOff } from 'lucide-react';
-import { useEffect, useState } from 'react';
-import type { ChangesScope, ObservedChange, ObservedValue } from '#api/tree/znode-changes.ts';
+/** The Changes tab: the list from the history, and the selected change with its values. */
+import { Undo2 } from 'lucide-react';
+import { useState } from 'react';
+import type { TreeChange } from '#api/tree/tree-history.ts';
 import { escapeControls } from '#base/command-text.ts';
-import { decompressData } from '#renderer/bridge/compression.ts';
-import { type Content, detectContent } from '#renderer/format/value-content.ts';
+import type { Content } from '#renderer/format/value-content.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import type { ChangeWatchState } from '#renderer/store/change-watch.ts';
+import type { DecodedValue } from '#renderer/store/decoded-value.ts';
+import { momentBefore } from '#renderer/store/past-route.ts';
 import { routeHash } from '#renderer/store/route.ts';
+import { selectShowsRun } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { Banner } from '#renderer/ui/banner.tsx';
 import { Button } from '#renderer/ui/button.tsx';
-import { type Column, DataTable } from '#renderer/ui/data-table.tsx';
-import { Message } from '#renderer/ui/message.tsx';
 import { useOperations } from '../../shared/context/operations-context.tsx';
-import { FailureText } from '../../shared/text/failure-text.tsx';
-import { useFormats } from '../../shared/text/use-formats.ts';
-import { ContentDiff } from '../value/content-diff.tsx';
+import { MomentLinks } from '../../shared/moments/moment-links.tsx';
+import { FateText } from '../past/fate-text.tsx';
+import { MomentDiff } from '../past/moment-diff.tsx';
+import { ChangeList, changeKey } from './change-list.tsx';
 
-const emptyContent = { kind: 'text', text: '', lineEnd: 'lf' } as const;
-
-export function ChangesPanel({ path }: { readonly path: string }) {
+export function ChangesPanel(props: {
+  readonly path: string;
+  /** The present value, if the pane shows it. */
+  readonly current: DecodedValue | null;
+}) {
   const t = useTranslate();
-  const { dispatch } = useOperations();
-  const watch = useSelect((state) => state.changeWatch);
-  const last = watch?.changes.at(-1)?.sequence ?? 0;
-  // Mark visible changes as seen so that other screens show no notice for them.
-  useEffect(() => {
-    if (last > 0) dispatch({ kind: 'watch.viewed' });
-  }, [last, dispatch]);
-  const startWatch = (below: boolean) => dispatch({ kind: 'watch.started', scope: { path, below } });
-  const isCurrentPath = watch?.scope.path === path;
+  const [change, setChange] = useState<TreeChange | null>(null);
   return (
     <div className="flex min-h-0 grow flex-col overflow-y-auto">
-      <div className="flex shrink-0 flex-wrap items-center gap-2 px-3 py-2">
-        {!(isCurrentPath && !watch.scope.below) && (
-          <Button icon={<Eye size="0.875rem" aria-hidden />} onClick={() => startWatch(false)}>
-            {t('watch.znode')}
-          </Button>
-        )}
-        {!(isCurrentPath && watch.scope.below) && (
-          <Button icon={<Eye size="0.875rem" aria-hidden />} onClick={() => startWatch(true)}>
-            {t('watch.subtree')}
-          </Button>
-        )}
-        {watch !== null && (
-          <Button
-            icon={<EyeOff size="0.875rem" aria-hidden />}
-            onClick={() => dispatch({ kind: 'watch.ended' })}
-          >
-            {t('watch.stop')}
-          </Button>
-        )}
-      </div>
-      {watch === null ? (
-        <Message kind="empty" title={t('watch.inactive')} detail={t('watch.inactiveHelp')} />
-      ) : (
-        <WatchResults watch={watch} isCurrentPath={isCurrentPath} />
+      <ChangeList path={props.path} selected={change} onChoose={setChange} />
+      {change !== null && (
+        <div
+          key={changeKey(change)}
+          className="flex min-h-56 shrink-0 grow basis-0 flex-col gap-2 border-t border-line p-3"
+        >
+          <MomentDiff
+            path={change.path}
+            before={{ at: momentBefore(change.zxid), label: t('trace.before') }}
+            after={{ at: change.zxid, label: t('trace.after') }}
+            header={(content) => (
+              <ChangeHeader
+                change={change}
+                content={content}
+                current={change.path === props.path ? props.current : null}
+              />
+            )}
+          />
+        </div>
       )}
     </div>
   );
 }
 
-function WatchResults({
-  watch,
-  isCurrentPath,
-}: {
-  readonly watch: ChangeWatchState;
-  readonly isCurrentPath: boolean;
+/** An earlier value is restored through a draft, so the review and the version check still apply. */
+function ChangeHeader(props: {
+  readonly change: TreeChange;
+  readonly content: Content | null;
+  readonly current: DecodedValue | null;
 }) {
   const t = useTranslate();
-  const [selected, setSelected] = useState<number | null>(null);
-  const { status, failure, changes } = watch;
-  const newestFirst = changes.toReversed();
-  const change = newestFirst.find(({ sequence }) => sequence === selected) ?? newestFirst[0];
+  const { dispatch } = useOperations();
+  const { change, content, current } = props;
+  const { path, zxid, index, version } = change;
+  const isEdited = useSelect((state) => state.drafts.has(path));
+  const showsRun = useSelect(selectShowsRun);
   return (
     <>
-      {failure !== null && (
-        <Banner tone="warn">
-          {t('watch.interrupted')} <FailureText failure={failure} />
-        </Banner>
-      )}
-      <p role="status" className="shrink-0 px-3 pb-2 text-xs text-ink-3">
-        <ScopeLabel scope={watch.scope} isCurrentPath={isCurrentPath} />{' '}
-        {status === null ? t('watch.starting') : t('watch.tracked', { count: status.known })}{' '}
-        {status !== null && !status.complete && t('watch.incomplete')}{' '}
-        {status !== null && status.missed > 0 && t('watch.missed', { count: status.missed })}
-      </p>
-      <div className="flex max-h-[40%] min-h-28 shrink-0 flex-col border-y border-line">
-        <ChangeTable
-          changes={newestFirst}
-          selected={change ?? null}
-          onChoose={({ sequence }) => setSelected(sequence)}
-        />
+      <div className="flex shrink-0 flex-wrap items-center gap-x-3 gap-y-1 text-xs">
+        <span className="font-mono break-all">{escapeControls(path)}</span>
+        <span className="text-ink-2">{t('edit.version', { version })}</span>
+        <MomentLinks path={path} zxid={zxid} />
+        {!showsRun && (
+          <a
+            href={routeHash({ screen: 'log', index, member: null })}
+            className="text-accent underline underline-offset-2"
+          >
+            {t('changes.inLog')}
+          </a>
+        )}
+        {current !== null && content !== null && (
+          <Button
+            changes
+            className="ml-auto"
+            disabled={isEdited}
+            title={isEdited ? t('edit.draftExists') : undefined}
+            icon={<Undo2 size="0.875rem" aria-hidden />}
+            onClick={() => dispatch({ kind: 'edit.started', base: current, content })}
+          >
+            {t('history.revert')}
+          </Button>
+        )}
       </div>
-      {change !== undefined && <ChangeDiff key={change.sequence} change={change} />}
+      {change.kind === 'deleted' && <FateText path={path} at={zxid} />}
     </>
   );
-}
-
-function ScopeLabel({
-  scope,
-  isCurrentPath,
-}: {
-  readonly scope: ChangesScope;
-  readonly isCurrentPath: boolean;
-}) {
-  const t = useTranslate();
-  const { path, below } = scope;
-  const label = below ? t('watch.watchingSubtree', { path }) : t('watch.watching', { path });
-  if (isCurrentPath) return label;
-  return (
-    <a href={routeHash({ screen: 'znodes', path })} className="text-accent hover:underline">
-      {label}
-    </a>
-  );
-}
-
-function ChangeTable(props: {
-  readonly changes: readonly ObservedChange[];
-  readonly selected: ObservedChange | null;
-  readonly onChoose: (change: ObservedChange) => void;
-}) {
-  const t = useTranslate();
-  const { clock, bytes, count } = useFormats();
-  const columns: readonly Column<ObservedChange>[] = [
-    {
-      key: 'when',
-      label: t('history.when'),
-      track: '7.5rem',
-      cell: ({ atMs, late }) => (
-        <span className="font-mono text-xs" title={late ? t('watch.late') : undefined}>
-          {late && '≤ '}
-          {clock(atMs)}
-        </span>
-      ),
-    },
-    {
-      key: 'what',
-      label: t('history.operation'),
-      track: '6rem',
-      cell: (change) => operationLabel(t, change),
-    },
-    {
-      key: 'path',
-      label: t('znodes.path'),
-      track: 'minmax(8rem,1fr)',
-      cell: ({ path }) => (
-        <a
-          href={routeHash({ screen: 'znodes', path })}
-          title={escapeControls(path)}
-          className="font-mono text-xs text-accent hover:underline"
-        >
-          {escapeControls(path)}
-        </a>
-      ),
-    },
-    {
-      key: 'version',
-      label: t('history.version'),
-      track: '4.5rem',
-      align: 'end',
-      cell: ({ after }) => (after === null ? '–' : count(after.version)),
-    },
-    {
-      key: 'size',
-      label: t('history.size'),
-      track: '5rem',
-      align: 'end',
-      cell: ({ after }) => (after === null ? '–' : bytes(after.sizeBytes)),
-    },
-  ];
-  return (
-    <DataTable
-      label={t('watch.title')}
-      columns={columns}
-      rows={props.changes}
-      keyOf={({ sequence }) => String(sequence)}
-      selected={props.selected === null ? null : String(props.selected.sequence)}
-      onOpen={props.onChoose}
-      empty={<p className="px-3 py-2 text-ink-2">{t('watch.waiting')}</p>}
-    />
-  );
-}
-
-function operationLabel(t: ReturnType<typeof useTranslate>, { isNew, after }: ObservedChange): string {
-  if (after === null) return t('history.deleted');
-  return isNew ? t('history.created') : t('history.data');
-}
-
-/** Diff of one change observed by a watch. */
-function ChangeDiff({ change }: { readonly change: ObservedChange }) {
-  const t = useTranslate();
-  const { before, after, isNew } = change;
-  const [sides, setSides] = useState<{ readonly before: Content; readonly after: Content } | null>(null);
-  const hasData = (before === null || before.data !== null) && (after === null || after.data !== null);
-  const isUnknown = before === null && !isNew;
-  useEffect(() => {
-    let isCurrent = true;
-    void Promise.all([decodeContent(before), decodeContent(after)]).then(
-      ([first, last]) => isCurrent && setSides({ before: first, after: last }),
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [before, after]);
-  const skipped = before === null || after === null ? 0 : after.version - before.version - 1;
-  return (
-    <div className="flex min-h-56 shrink-0 grow basis-0 flex-col gap-2 p-3">
-      {skipped > 0 && <p className="text-xs text-warn">{t('watch.skipped', { count: skipped })}</p>}
-      {isUnknown && <p className="text-xs text-ink-3">{t('watch.unknownBefore')}</p>}
-      {!hasData && <p className="text-ink-2">{t('watch.tooLarge')}</p>}
-      {hasData && sides !== null && (
-        <ContentDiff
-          label={t('history.diff')}
-          before={{ label: versionLabel(t, before), content: sides.before }}
-          after={{ label: versionLabel(t, after), content: sides.after }}
-        />
-      )}
-    </div>
-  );
-}
-
-function versionLabel(t: ReturnType<typeof useTranslate>, value: ObservedValue | null): string {
-  return value === null ? t('history.missing') : t('edit.version', { version: value.version });
-}
-
-async function decodeContent(value: ObservedValue | null): Promise<Content> {
-  if (value === null || value.data === null) return emptyContent;
-  return detectContent((await decompressData(value.data)).bytes);
 }

@@ -1,9 +1,12 @@
 /** Search options: case, regular expression, subtree, znode types, owner session and backup. */
+
 import { useState } from 'react';
 import { type SearchRequest, searchRequest } from '#api/tree/tree-operations.ts';
 import { hexId, parseId } from '#base/ids.ts';
 import { normalizeZnodePath } from '#renderer/format/znode-path.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
+import { selectPast } from '#renderer/store/selectors.ts';
+import { useSelect } from '#renderer/store/store-context.tsx';
 import { Checkbox } from '#renderer/ui/checkbox.tsx';
 import { Field, Select, TextInput } from '#renderer/ui/field.tsx';
 import { useCan } from '../../shared/capabilities/use-can.ts';
@@ -62,7 +65,8 @@ function AdvancedFilters({ request, onChange }: Props) {
   const t = useTranslate();
   const [owner, setOwner] = useState(request.owner === null ? '' : hexId(request.owner));
   const session = parseSessionId(owner);
-  const hasHistory = useCan('past');
+  const isPast = useSelect(selectPast) !== null;
+  const hasBackups = useCan('copies') && !isPast;
   // A client sees container and TTL znodes as persistent.
   const offered = useIsRemote() ? (['persistent', 'ephemeral'] as const) : kinds;
   return (
@@ -120,7 +124,7 @@ function AdvancedFilters({ request, onChange }: Props) {
           <EncodingSelect id={id} value={request.encoding} onChange={(encoding) => onChange({ encoding })} />
         )}
       />
-      {hasHistory && <SourceField request={request} onChange={onChange} />}
+      {hasBackups && <SourceField request={request} onChange={onChange} />}
     </div>
   );
 }

@@ -1,10 +1,11 @@
 /** Search form for paths and values. The search itself runs on the server. */
+
 import { Search } from 'lucide-react';
 import { type FormEvent, useEffect, useState } from 'react';
 import type { SearchRequest } from '#api/tree/tree-operations.ts';
 import { parsePastTime, timestampText } from '#base/timestamp.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import { selectNow } from '#renderer/store/selectors.ts';
+import { selectNow, selectPast } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Field, TextInput } from '#renderer/ui/field.tsx';
@@ -31,6 +32,7 @@ export function SearchPanel() {
   const t = useTranslate();
   const { search } = useOperations();
   const { searchRoot } = useTreeTasks();
+  const past = useSelect(selectPast);
   const last = useSelect((state) => state.treeJobs.search);
   const [request, setRequest] = useState<SearchRequest>(
     () => last?.request ?? { ...defaultRequest, path: searchRoot },
@@ -49,7 +51,8 @@ export function SearchPanel() {
   const canSearch = !isEmpty && problem === null && isSinceValid;
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    if (canSearch) search({ ...request, sinceMs });
+    const from = past === null ? { ...request.from, upTo: null } : { backup: null, upTo: past.at };
+    if (canSearch) search({ ...request, from, sinceMs });
   };
   return (
     <>

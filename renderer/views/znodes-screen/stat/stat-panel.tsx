@@ -1,11 +1,12 @@
 /** Stat fields of a znode, most used first. */
+
 import type { ReactNode } from 'react';
 import type { ZnodeLifetime } from '#api/tree/tree-listing.ts';
 import type { ZnodeValue } from '#api/tree/znode.ts';
 import { hexId } from '#base/ids.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
-import { selectNow } from '#renderer/store/selectors.ts';
+import { selectShowsRun } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { useCan } from '../../shared/capabilities/use-can.ts';
 import { OwnerLink } from '../../shared/client-display/client-link.tsx';
@@ -13,6 +14,7 @@ import { useCommand } from '../../shared/commands/use-command.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
 import { useAge } from '../../shared/text/use-age.ts';
 import { useFormats } from '../../shared/text/use-formats.ts';
+import { selectShownTime } from '../past/moment.ts';
 
 export function StatPanel(props: {
   readonly value: ZnodeValue;
@@ -70,7 +72,7 @@ function Timestamp({ atMs }: { readonly atMs: number }) {
 function TimeLeft({ value, ttlMs }: { readonly value: ZnodeValue; readonly ttlMs: number }) {
   const t = useTranslate();
   const { elapsed } = useFormats();
-  const nowMs = useSelect(selectNow);
+  const nowMs = useSelect(selectShownTime);
   const { mtimeMs, numChildren } = value.stat;
   if (numChildren > 0) return t('stat.ttlWaits', { ttl: elapsed(ttlMs) });
   const leftMs = mtimeMs + ttlMs - nowMs;
@@ -81,7 +83,12 @@ function TimeLeft({ value, ttlMs }: { readonly value: ZnodeValue; readonly ttlMs
 
 /** A zxid that links to its log entry. The index is looked up on click. */
 function ZxidLink({ zxid }: { readonly zxid: string }) {
-  return useCan('log') ? <LogLink zxid={zxid} /> : <span className="font-mono">{hexId(zxid)}</span>;
+  const showsRun = useSelect(selectShowsRun);
+  return useCan('log') && !showsRun ? (
+    <LogLink zxid={zxid} />
+  ) : (
+    <span className="font-mono">{hexId(zxid)}</span>
+  );
 }
 
 function LogLink({ zxid }: { readonly zxid: string }) {

@@ -4,5 +4,5 @@ import { useIsRemote } from '../remote/use-is-remote.ts';
 
 export function useHasBackups(): boolean {
   const isRemote = useIsRemote();
-  return useCan('past') || isRemote;
+  return useCan('copies') || isRemote;
 }

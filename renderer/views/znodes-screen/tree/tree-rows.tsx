@@ -13,8 +13,10 @@ import { useSelect } from '#renderer/store/store-context.tsx';
 import type { TreeState } from '#renderer/store/tree.ts';
 import { rowAt, type TreeLayout, type TreeRow } from '#renderer/store/tree-layout.ts';
 import { needsPage, pageSize } from '#renderer/store/tree-pages.ts';
+import { classNames } from '#renderer/ui/class-names.ts';
 import type { TreeItem } from '#renderer/ui/tree-item.ts';
 import { useFormats } from '../../shared/text/use-formats.ts';
+import { DifferenceMark, nameClass } from '../past/difference-mark.tsx';
 
 export interface PageRef {
   readonly path: string;
@@ -70,7 +72,8 @@ export function toTreeItem(row: TreeRow | null, tree: TreeState, selected: strin
       content: <Placeholder failed={row.failure !== null} />,
     };
   }
-  const isLeaf = row.path !== '/' && row.stat !== null && row.stat.numChildren === 0;
+  const isLeaf =
+    row.path !== '/' && row.stat !== null && row.stat.numChildren === 0 && row.difference?.isBelow !== true;
   const isChecked = tree.selected.has(row.path);
   return {
     key: row.path,
@@ -114,6 +117,7 @@ function isSameLabel(previous: LabelProps, next: LabelProps): boolean {
   const isSameRow = a.path === b.path && a.stat === b.stat && a.nature === b.nature && a.mark === b.mark;
   return (
     isSameRow &&
+    a.difference === b.difference &&
     previous.isLeaf === next.isLeaf &&
     previous.isChecked === next.isChecked &&
     previous.order === next.order
@@ -138,7 +142,10 @@ const ZnodeLabel = memo(function ZnodeLabel(props: LabelProps) {
           <Icon size="0.875rem" className={kind === 'ephemeral' ? 'text-warn' : 'text-ink-3'} aria-hidden />
         </span>
       )}
-      <span className="truncate">{escapeControls(decodePercent(row.name))}</span>
+      <span className={classNames('truncate', nameClass(row.difference))}>
+        {escapeControls(decodePercent(row.name))}
+      </span>
+      {row.difference !== undefined && <DifferenceMark difference={row.difference} />}
       {title !== undefined && <span className="sr-only">{title}</span>}
       {isInOtherPane && (
         <Columns2

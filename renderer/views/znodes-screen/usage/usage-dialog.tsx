@@ -1,4 +1,5 @@
 /** Measures a subtree as soon as the dialog opens, and shows its sizes as a treemap and as tables. */
+
 import { ArrowUp } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import type { TreeUsage } from '#api/tree/tree-usage.ts';
@@ -7,6 +8,8 @@ import { parentPath } from '#base/path.ts';
 import type { Result } from '#base/result.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { Failure } from '#renderer/store/failure.ts';
+import { selectPast } from '#renderer/store/selectors.ts';
+import { useSelect } from '#renderer/store/store-context.tsx';
 import { Banner } from '#renderer/ui/banner.tsx';
 import { Button, IconButton } from '#renderer/ui/button.tsx';
 import { Dialog } from '#renderer/ui/dialog.tsx';
@@ -21,7 +24,7 @@ import { useTreeRead } from '../remote/use-tree-read.ts';
 import { Treemap } from './treemap.tsx';
 import { UsageLists } from './usage-lists.tsx';
 
-const query = { from: { backup: null, upTo: null }, top: usageEntriesMax, depth: null, limitBytes: null };
+const query = { top: usageEntriesMax, depth: null, limitBytes: null };
 const reasons = {
   noAuth: 'remoteTree.noRead',
   tooLarge: 'usage.tooLarge',
@@ -32,16 +35,19 @@ export function UsageDialog(props: { readonly path: string; readonly onClose: ()
   const t = useTranslate();
   const isRemote = useIsRemote();
   const { read, view } = useTreeRead('usage');
+  const upTo = useSelect(selectPast)?.at ?? null;
   // A new object starts a new measurement, even of the same path.
   const [request, setRequest] = useState({ path: props.path });
   const [result, setResult] = useState<Result<TreeUsage, Failure> | null>(null);
   useEffect(() => {
     let isCurrent = true;
-    void read({ kind: 'usage', ...query, ...request }).then((measured) => isCurrent && setResult(measured));
+    void read({ kind: 'usage', ...query, ...request, from: { backup: null, upTo } }).then(
+      (measured) => isCurrent && setResult(measured),
+    );
     return () => {
       isCurrent = false;
     };
-  }, [read, request]);
+  }, [read, request, upTo]);
   const measure = (path: string) => {
     setResult(null);
     setRequest({ path });

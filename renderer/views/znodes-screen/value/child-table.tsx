@@ -1,6 +1,7 @@
 /** The children of a znode with their values and owners. Only the rows near the visible ones are loaded. */
 
 import { useCallback, useEffect, useRef, useState } from 'react';
+import type { CommandInput } from '#api/commands.ts';
 import type { SessionView } from '#api/tree/sessions.ts';
 import type { ChildRow } from '#api/tree/tree-listing.ts';
 import { type ChildTable, childrenOrderedMax, tableRowsMax } from '#api/tree/tree-listing.ts';
@@ -9,7 +10,8 @@ import { escapeControls } from '#base/command-text.ts';
 import { childPathOf } from '#base/path.ts';
 import { decodePercent } from '#base/percent-encoding.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
-import { selectNow } from '#renderer/store/selectors.ts';
+import { ofRun } from '#renderer/store/past-route.ts';
+import { selectPast } from '#renderer/store/selectors.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
 import { Banner } from '#renderer/ui/banner.tsx';
 import { type Column, DataTable } from '#renderer/ui/data-table.tsx';
@@ -25,6 +27,7 @@ import { useAge } from '../../shared/text/use-age.ts';
 import { useFormats } from '../../shared/text/use-formats.ts';
 import { usePane } from '../panes/pane-context.tsx';
 import { usePanes } from '../panes/use-panes.ts';
+import { selectShownTime } from '../past/moment.ts';
 
 /** The loaded range starts and ends at a multiple of this. */
 const stepRows = 20;
@@ -45,8 +48,7 @@ export function ChildrenTable({ value: { path, stat } }: { readonly value: Znode
   const panes = usePanes();
   const { index } = usePane();
   const { range, onVisible } = useLoadedRange();
-  const everyMs = refreshMs[stat.numChildren > childrenOrderedMax ? 'long' : 'short'];
-  const { query } = useQuery('tree.table', { path, ...range }, { everyMs });
+  const { query, isPresent } = useTable({ path, ...range }, stat.numChildren);
   const table = useLastKnown(query.last?.value);
   const { total = stat.numChildren, offset = 0, recipe = null, children = [] } = table ?? {};
   const owners = children.flatMap((child) => ownerOf(child) ?? []);
@@ -72,7 +74,7 @@ export function ChildrenTable({ value: { path, stat } }: { readonly value: Znode
             </Hint>
           )}
         </p>
-        {recipe?.holders === 1 && fault.button(path, t('faults.client.openHolder'))}
+        {isPresent && recipe?.holders === 1 && fault.button(path, t('faults.client.openHolder'))}
         {fault.dialog}
       </div>
       <DataTable
@@ -90,6 +92,20 @@ export function ChildrenTable({ value: { path, stat } }: { readonly value: Znode
       )}
     </div>
   );
+}
+
+/** Reads the page at the moment that the screen shows. */
+function useTable(page: CommandInput<'tree.table'>, childCount: number) {
+  const past = useSelect(selectPast);
+  const isPresent = past === null;
+  const everyMs = refreshMs[childCount > childrenOrderedMax ? 'long' : 'short'];
+  const present = useQuery('tree.table', page, { everyMs, isEnabled: isPresent });
+  const earlier = useQuery(
+    'history.table',
+    { ...page, ...ofRun(past), at: past?.at ?? '0' },
+    { isEnabled: !isPresent },
+  );
+  return { ...(isPresent ? present : earlier), isPresent };
 }
 
 /** Follows the visible rows once scrolling pauses. */
@@ -123,7 +139,7 @@ function useColumns(
 ): readonly Column<ChildRow>[] {
   const t = useTranslate();
   const { bytes, elapsed, dateTime } = useFormats();
-  const nowMs = useSelect(selectNow);
+  const nowMs = useSelect(selectShownTime);
   const ageOf = useAge();
   // The znodes that a server creates itself have the time 0.
   const time = (atMs: number | undefined, format: (atMs: number) => string) =>

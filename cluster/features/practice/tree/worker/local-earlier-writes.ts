@@ -5,7 +5,6 @@ import { fail, ok } from '#base/result.ts';
 import { compareTrees, resolveInSubtree } from '#engine/store/merge/compare-trees.ts';
 import { Tree } from '#engine/store/tree.ts';
 import type { ImportRecord } from '#features/practice/backups/import-records.ts';
-import { replayFromOldest } from '#features/practice/backups/worker/zookeeper-history.ts';
 import type { EnsembleSource } from '#features/shared/tree-files/source.ts';
 import { replayFromEarliest } from '#features/shared/tree-files/worker/replay-from-earliest.ts';
 import { toReplayTarget } from '#features/shared/tree-files/worker/replay-target.ts';
@@ -16,6 +15,7 @@ import { knownVersionOf } from '#features/shared/znodes/subtree/versions.ts';
 import { backupErrors } from '#i18n/messages/backup.en.ts';
 import { partsOf } from '#zookeeper-files/log/record-view.ts';
 import type { TxnObserver } from '#zookeeper-files/tree/server-tree.ts';
+import { replayFromOldest } from './replay-from-oldest.ts';
 
 /** These limits keep the replay to about a second. ZooKeeper's `autopurge` also keeps three snapshots by default. */
 const entriesMax = 200_000;

@@ -7,11 +7,12 @@ import type { BackupTitle } from '#api/recovery/backups.ts';
 import { MalformedInput } from '#base/bytes.ts';
 import { hex, type Zxid, zxid } from '#base/ids.ts';
 import { fail, ok, type Result } from '#base/result.ts';
-import { UnusableFile, withFileContext } from '#control/jobs/unusable-file.ts';
+import { catchFileErrors, UnusableFile, withFileContext } from '#control/jobs/unusable-file.ts';
 import { readRange } from '#engine/runtime/text-file.ts';
 import { DigestSum } from '#engine/store/digest.ts';
 import type { SessionIdMapper } from '#engine/store/snapshot-file/file-format.ts';
 import { beginStoreImage, type StoreImage } from '#engine/store/store-image.ts';
+import { stateWith } from '#engine/store/store-state.ts';
 import type { Tree } from '#engine/store/tree.ts';
 import { incompleteness, rebuiltIncompleteness } from '#features/shared/tree-files/incomplete-tree.ts';
 import type {
@@ -20,6 +21,7 @@ import type {
   RaftSource,
   ZooKeeperSource,
 } from '#features/shared/tree-files/source.ts';
+import type { PastTree } from '#features/shared/tree-history/worker/open-piece.ts';
 import { backupErrors, backupMessages } from '#i18n/messages/backup.en.ts';
 import { treeFileMessages } from '#i18n/messages/tree-file.en.ts';
 import type { ImportedTree } from '#zookeeper-files/format/imported-tree.ts';
@@ -29,6 +31,7 @@ import { openServerTree } from '#zookeeper-files/tree/open-server.ts';
 import type { ServerTree } from '#zookeeper-files/tree/server-tree.ts';
 import type { ParsedBundle } from './bundle.ts';
 import { protectCopy } from './copy-acls.ts';
+import { EnsembleHistory } from './ensemble-history.ts';
 import { checkJsonLines, readBundle } from './read-bundle.ts';
 import { toReplayTarget } from './replay-target.ts';
 import { stateAt } from './state-at.ts';
@@ -63,8 +66,22 @@ export async function openSource(
 }
 
 /** Throws `UnusableFile`. */
-export function openEnsembleTree(source: EnsembleSource): Promise<Result<LoadedTree, ApiError>> {
-  return source.engine === 'raft' ? openRaftTree(source) : openZooKeeperTree(source);
+export async function openEnsembleTree(source: EnsembleSource): Promise<Result<LoadedTree, ApiError>> {
+  const { history, upTo } = source;
+  const opened = await (source.engine === 'raft' ? openRaftTree(source) : openZooKeeperTree(source));
+  if (opened.ok || history === undefined || upTo === null) return opened;
+  const retained = await catchFileErrors(async () => {
+    const ensemble = new EnsembleHistory();
+    await ensemble.update(history);
+    return ensemble.history.withTrees([Number(upTo)], (tree) => ok(fromPastTree(tree)));
+  });
+  return retained.ok ? retained : opened;
+}
+
+export function fromPastTree({ tree, zxid: lastZxid, toOriginalId }: PastTree): LoadedTree {
+  const beginImage = () => beginStoreImage(stateWith(tree));
+  const origin = { exportRoot: null, specified: null, unreadable: [] };
+  return { tree, zxid: lastZxid, beginImage, ...origin, ...(toOriginalId && { toOriginalId }) };
 }
 
 async function openZooKeeperTree(source: ZooKeeperSource): Promise<Result<LoadedTree, ApiError>> {

@@ -4,6 +4,7 @@ import { dirname, isAbsolute, join } from 'node:path';
 import type { CommandInput } from '#api/commands.ts';
 import type { Outcome } from '#api/errors.ts';
 import type { CopiesSelection } from '#api/outage/data-copies.ts';
+import type { TreeSource } from '#api/recovery/backups.ts';
 import { logTailEntriesMax, type View, type ViewSnapshot } from '#api/views.ts';
 import { fail, ok } from '#base/result.ts';
 import type { Backend } from '#control/console-server/backend.ts';
@@ -16,15 +17,19 @@ import { checkOutput, confirmedPlan } from '#features/shared/copies/write-recove
 import { ServerFileReader } from '#features/shared/inspect/server-file-reader.ts';
 import { checkOutputFile } from '#features/shared/tree-files/output-file.ts';
 import { TransferFiles } from '#features/shared/tree-files/transfer-files.ts';
+import { fromPastTree } from '#features/shared/tree-files/worker/load-tree.ts';
 import { transferHandlers } from '#features/shared/znodes/handlers.ts';
 import { TreeTasks } from '#features/shared/znodes/tree-tasks.ts';
 import { requestedLimit } from '#features/shared/znodes/usage-limit.ts';
 import { measureLoadedTree } from '#features/shared/znodes/worker/file-usage.ts';
+import { historyHandlers } from '#features/shared/znodes/worker/history-handlers.ts';
+import { searchLoadedTree } from '#features/shared/znodes/worker/tree-handlers.ts';
 import { copiesErrors } from '#i18n/messages/copies.en.ts';
 import { supervisorErrors } from '#i18n/messages/supervisor.en.ts';
+import { copiesHistory } from './copies-history.ts';
 import { writeForInstallation } from './manual-installation.ts';
-import { stateOf, withWarnings } from './open-state.ts';
-import { loadedTreeHandlers, searchLoadedTree } from './tree-handlers.ts';
+import { type OpenState, stateOf, withWarnings } from './open-state.ts';
+import { stateHandlers } from './state-handlers.ts';
 
 interface BackendOptions {
   readonly paths: readonly string[];
@@ -35,7 +40,8 @@ interface BackendOptions {
 
 function select(comparison: Comparison, selection: CopiesSelection) {
   const state = stateOf(comparison);
-  return { ...state, selection, handlers: loadedTreeHandlers(state) };
+  const history = copiesHistory(comparison);
+  return { ...state, selection, history, handlers: { ...stateHandlers(state), ...historyHandlers(history) } };
 }
 
 export class CopiesBackend implements Backend {
@@ -90,28 +96,50 @@ export class CopiesBackend implements Backend {
       'log.find': (input) => this.#logs.findInLog(input),
       'tree.export': async (request) => {
         const checked = await checkOutputFile(request, this.#options.paths);
-        return checked.ok ? state.handlers['tree.export'](request) : checked;
+        return checked.ok ? this.#export(request) : checked;
       },
       'tree.pack': async ({ name, ...request }) => {
         const opened = await this.#files.open(name);
         if (!opened.ok) return opened;
-        const exported = await state.handlers['tree.export']({ ...request, ...opened.value });
+        const exported = await this.#export({ ...request, ...opened.value });
         return exported.ok ? ok({ ...exported.value, ...opened.value }) : exported;
       },
-      'tree.search': async (query) => ok(tasks.start((reporter) => searchLoadedTree(state, query, reporter))),
+      'tree.search': async (query) =>
+        ok(
+          tasks.start((reporter) =>
+            this.#at(query.from, ({ loaded }) => searchLoadedTree(loaded, query, reporter)),
+          ),
+        ),
       'tree.read': async (request) => {
         if (request.kind !== 'usage') return fail(copiesErrors.readOnly());
         const measurement = { ...request, limit: requestedLimit(request.limitBytes) };
         return ok(
-          tasks.start(async (reporter) => {
-            const measured = await measureLoadedTree(state.loaded, measurement, reporter);
-            return measured.ok ? ok({ kind: 'usage', ...withWarnings(measured.value, state) }) : measured;
-          }),
+          tasks.start((reporter) =>
+            this.#at(request.from, async (at) => {
+              const measured = await measureLoadedTree(at.loaded, measurement, reporter);
+              return measured.ok ? ok({ kind: 'usage', ...withWarnings(measured.value, at) }) : measured;
+            }),
+          ),
         );
       },
       'tree.progress': async (input) => tasks.read(input),
       'tree.giveUp': async ({ id }) => tasks.stop(id),
     };
+  }
+
+  /** Reads the selected state, or an earlier moment of its history. */
+  #at<Value>({ upTo }: TreeSource, read: (state: OpenState) => Outcome<Value>): Outcome<Value> {
+    const state = this.#state;
+    if (upTo === null) return read(state);
+    return catchFileErrors(() =>
+      state.history.withTrees([Number(upTo)], (past) =>
+        read({ ...state, loaded: fromPastTree(past), warnings: [] }),
+      ),
+    );
+  }
+
+  #export(request: CommandInput<'tree.export'>) {
+    return this.#at(request.from, (state) => stateHandlers(state)['tree.export'](request));
   }
 
   async #save({ folder, plan: id }: CommandInput<'copies.save'>) {

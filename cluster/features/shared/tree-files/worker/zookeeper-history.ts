@@ -1,0 +1,100 @@
+/** Finds the snapshots and transaction logs that give the past of a local ensemble of ZooKeeper servers. */
+import { statSync } from 'node:fs';
+import { epochZxids, lastTransaction } from '#api/history/log-ranges.ts';
+import { isSystemError } from '#control/jobs/file-errors.ts';
+import { UnusableFile } from '#control/jobs/unusable-file.ts';
+import type { HistorySource } from '#features/shared/tree-files/source.ts';
+import {
+  countCommitted,
+  type HistoryFiles,
+  selectBases,
+} from '#features/shared/tree-history/worker/replay.ts';
+import { zooKeeperReplay } from '#features/shared/tree-history/worker/zookeeper-replay.ts';
+import type { Txn } from '#zookeeper-files/format/txn.ts';
+import { listDataFiles, type ServerDirectories } from '#zookeeper-files/input/data-files.ts';
+import { logsOf, readBase, transactionsAfter } from '#zookeeper-files/tree/server-tree.ts';
+
+/** A server that has synchronized by a snapshot keeps uncommitted transactions in its log, so others are tried too. */
+const attemptsMax = 4;
+
+export class ZooKeeperHistory {
+  #directories: readonly ServerDirectories[] = [];
+  #committed: readonly number[] = [];
+
+  async list({ directories, committed, replacements }: HistorySource): Promise<HistoryFiles> {
+    // The start of an epoch is no transaction, so no log shows that it has been reached.
+    const groups = directories.map(({ data }) =>
+      listDataFiles(data, 'snapshot').filter(
+        ({ zxid }, position) => position === 0 || zxid % epochZxids !== 0,
+      ),
+    );
+    const snapshots = groups.flat();
+    this.#directories = directories;
+    this.#committed = [
+      ...committed,
+      ...replacements.map(({ afterZxid }) => afterZxid),
+      ...snapshots.map(({ zxid }) => zxid),
+    ];
+    const bases = selectBases(groups).map(({ zxid, path }) => {
+      const { mtimeMs = 0 } = statSync(path, { throwIfNoEntry: false }) ?? {};
+      const copies = snapshots.filter((snapshot) => snapshot.zxid === zxid);
+      const readers = Array.from(
+        { length: attemptsMax },
+        (_, attempt) => () => this.#open(copies[attempt % copies.length]?.path ?? path, attempt),
+      );
+      return { key: `${zxid} ${mtimeMs}`, zxid, writtenAtMs: mtimeMs, readers };
+    });
+    return { bases, last: lastTransaction(committed), replacements };
+  }
+
+  async #open(file: string, skipped: number) {
+    const { imported, zxid, endZxid } = await readBase(file);
+    const snapshot = { imported, named: zxid, start: zxid, fuzzyEnd: endZxid };
+    return zooKeeperReplay(snapshot, (from, to) => {
+      // A fuzzy snapshot shows that its transactions were applied.
+      const committed = [...this.#committed, endZxid];
+      const first = Math.max(from, zxid + 1);
+      return first > to ? [] : this.#read({ from: first, to }, { committed, skipped });
+    });
+  }
+
+  /** Leaves out the first `skipped` directories that have the transactions, unless no other has them. */
+  #read(
+    { from, to }: { readonly from: number; readonly to: number },
+    { committed, skipped }: { readonly committed: readonly number[]; readonly skipped: number },
+  ): readonly Txn[] {
+    let best: readonly Txn[] = [];
+    let whole = 0;
+    for (const directory of this.#directories) {
+      const found = readLogs(directory, { from, to });
+      const kept = found.slice(
+        0,
+        countCommitted(
+          found.map(({ zxid }) => zxid),
+          committed,
+        ),
+      );
+      if ((kept.at(-1)?.zxid ?? 0) >= (best.at(-1)?.zxid ?? 0)) best = kept;
+      if (kept.at(-1)?.zxid === to && whole++ === skipped) break;
+    }
+    return best;
+  }
+}
+
+/** Ends before a gap or a damaged record. */
+function readLogs(
+  { data, logs }: ServerDirectories,
+  { from, to }: { readonly from: number; readonly to: number },
+): readonly Txn[] {
+  const found: Txn[] = [];
+  try {
+    const files = logsOf({ place: data, logs }).filter(({ zxid }) => zxid <= to);
+    for (const txn of transactionsAfter(from - 1, { files, passedOver: [] }, true)) {
+      if (txn.zxid >= from && txn.zxid <= to) found.push(txn);
+      if (txn.zxid >= to) break;
+    }
+  } catch (failure) {
+    if (!(failure instanceof UnusableFile) && !isSystemError(failure)) throw failure;
+  }
+  return found;
+}
