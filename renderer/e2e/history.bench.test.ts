@@ -1,5 +1,5 @@
 // `npm run bench-console`: compares a jump into the history, and a step within it, with the start of a member.
-import { readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -74,74 +74,93 @@ async function timed(task: () => Promise<unknown>): Promise<number> {
   return performance.now() - startMs;
 }
 
-it.for([
+/** Ends the process that reads the history, so that nothing is in memory. */
+async function forgetHistory(dataFolder: string): Promise<void> {
+  for (const pid of historyPids(dataFolder)) process.kill(pid, 'SIGKILL');
+  await sleep(1_000);
+}
+
+function historyPids(dataFolder: string): readonly number[] {
+  const folder = join(dataFolder, 'jobs');
+  const records = existsSync(folder)
+    ? readdirSync(folder).filter((name) => /^history-.*json$/.test(name))
+    : [];
+  return records.map((name) => JSON.parse(readFileSync(join(folder, name), 'utf8')).pid);
+}
+
+function residentMiB(dataFolder: string): number {
+  const status = readFileSync(`/proc/${historyPids(dataFolder)[0]}/status`, 'utf8');
+  return Number(/VmRSS:\s+(\d+)/.exec(status)?.[1]) / 1024;
+}
+
+async function timeMemberStart(send: Send): Promise<number> {
+  const { members, leader } = await send('ensemble.read', {});
+  const member = members.findLast(({ id }) => id !== leader)?.id ?? 1;
+  await send('member.stop', { member });
+  const isServing = async () =>
+    (await send('ensemble.read', {})).members.every(({ report }) => report?.serving);
+  return timed(() =>
+    send('member.start', { member }).then(() => vi.waitUntil(isServing, { interval: 20, timeout: 60_000 })),
+  );
+}
+
+const sizes = [
   [10_000, 100_000],
   [100_000, 1_000_000],
-] as const)(
+] as const;
+
+it.for(sizes)(
   'jumps and steps in %i znodes with %i changes',
   { timeout: 1_800_000 },
   async ([keys, requests]) => {
     const { send, fromMs, toMs, dataFolder } = await openWritten(keys, requests);
-    const figures = {
-      start: [] as number[],
-      jump: [] as number[],
-      marks: [] as number[],
-      step: [] as number[],
-    };
+    const names = ['start', 'command', 'strip', 'jump', 'step', 'jumpMiB'] as const;
+    const samples = new Map(names.map((name) => [name, [] as number[]]));
+    const measure = async (name: (typeof names)[number], task: () => Promise<unknown>) =>
+      samples.get(name)?.push(await timed(task));
     /** What the Znodes screen asks for with `/load` expanded and one of its children selected. */
-    const show = (at: string, against: 'now' | null) =>
+    const show = (at: string) =>
       Promise.all([
-        send('history.children', { ...listing, path: '/', at, against }),
-        send('history.children', { ...listing, path: '/load', at, against }),
+        send('history.children', { ...listing, path: '/', at, against: 'now' }),
+        send('history.children', { ...listing, path: '/load', at, against: 'now' }),
         send('history.znode', { path: '/load/key-7', at }),
       ]);
-    let pid = 0;
     for (let round = 0; round < rounds; round += 1) {
-      const { members, leader } = await send('ensemble.read', {});
-      const member = members.findLast(({ id }) => id !== leader)?.id ?? 1;
-      await send('member.stop', { member });
-      // Each first jump also starts the process that reads the history.
-      if (pid !== 0) process.kill(pid, 'SIGKILL');
-      await sleep(1_000);
-      const isServing = async () =>
-        (await send('ensemble.read', {})).members.every(({ report }) => report?.serving);
-      figures.start.push(
-        await timed(() =>
-          send('member.start', { member }).then(() =>
-            vi.waitUntil(isServing, { interval: 20, timeout: 60_000 }),
-          ),
-        ),
-      );
-      await sleep(1_000);
+      await forgetHistory(dataFolder);
+      samples.get('start')?.push(await timeMemberStart(send));
       const timeMs = fromMs + ((toMs - fromMs) * (round + 0.5)) / rounds;
-      let at = '';
-      figures.jump.push(
-        await timed(async () => {
-          at = (await send('history.locate', { at: { kind: 'time', timeMs }, isInclusive: true })).zxid;
-          await show(at, null);
-        }),
+      const locate = async () =>
+        (await send('history.locate', { at: { kind: 'time', timeMs }, isInclusive: true })).zxid;
+      await sleep(1_000);
+      await measure('command', async () =>
+        send('history.znode', { path: '/load/key-7', at: await locate() }),
       );
-      figures.marks.push(await timed(() => show(at, 'now')));
-      for (let step = 0; step < stepsPerRound; step += 1) {
-        at = String(Number(at) - 100);
-        figures.step.push(await timed(() => show(at, 'now')));
-      }
-      pid = JSON.parse(readFileSync(join(dataFolder, 'jobs', `history-${round % 4}-1.json`), 'utf8')).pid;
+      await forgetHistory(dataFolder);
+      // The screen asks for the strip when it opens. The jump follows at once, while older files are being read.
+      await measure('strip', () => send('history.read', { spanMs: null }));
+      await measure('jump', async () => show(await locate()));
+      samples.get('jumpMiB')?.push(residentMiB(dataFolder));
+      const at = Number(await locate());
+      for (let step = 1; step <= stepsPerRound; step += 1)
+        await measure('step', () => show(String(at + (step % 2 === 0 ? 100 : -100) * step)));
     }
-    const residentMiB = () =>
-      Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024;
-    const memory = [residentMiB()];
     const isRead = async () => !(await send('history.read', { spanMs: null })).isReading;
-    const readMs = await timed(() => vi.waitUntil(isRead, { interval: 250, timeout: 600_000 }));
-    memory.push(residentMiB());
-    const overview = await send('history.read', { spanMs: null });
-    const [start = 0, jump = 0, marks = 0, step = 0] = Object.values(figures).map(median);
+    await forgetHistory(dataFolder);
+    const readAll = await timed(() => vi.waitUntil(isRead, { interval: 250, timeout: 600_000 }));
+    const medians = Object.fromEntries([...samples].map(([name, values]) => [name, median(values)]));
+    const figures = {
+      engine,
+      keys,
+      ...medians,
+      readAll,
+      readAllMiB: residentMiB(dataFolder),
+      jumps: samples.get('jump'),
+    };
     console.log(
-      JSON.stringify({ engine, keys, start, jump, marks, step, readMs, memory, figures }, (_, value) =>
-        typeof value === 'number' ? Math.round(value) : value,
-      ),
+      JSON.stringify(figures, (_, value) => (typeof value === 'number' ? Math.round(value) : value)),
     );
-    expect(overview).toMatchObject({ isComplete: true, marks: [] });
+    expect(await send('history.read', { spanMs: null })).toMatchObject({ isComplete: true, marks: [] });
+    const { start = 0, jump = 0, step = 0 } = medians;
     expect.soft(jump / start, 'the first jump').toBeLessThanOrEqual(1);
     expect.soft(step / start, 'a step').toBeLessThanOrEqual(0.1);
   },

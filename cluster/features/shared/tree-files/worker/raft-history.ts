@@ -1,10 +1,11 @@
 /** Finds the snapshots, backups and log segments that give the past of a Raft or Paxos ensemble. */
-import { statSync } from 'node:fs';
+
 import { join } from 'node:path';
 import type { Entry } from '#base/entry.ts';
 import { logIndex } from '#base/ids.ts';
 import { type Disk, DiskFailure } from '#engine/ports/disk.ts';
 import { createDisk } from '#engine/runtime/disk.ts';
+import { StoreLoader } from '#engine/store/store-loader.ts';
 import { createInitialState, type StoreState } from '#engine/store/store-state.ts';
 import { type Identity, readIdentity } from '#engine/wal/identity.ts';
 import { type LogPoint, logOrigin } from '#engine/wal/point.ts';
@@ -15,7 +16,9 @@ import { type RaftLogs, raftReplay } from '#features/shared/tree-history/worker/
 import {
   countCommitted,
   type HistoryFiles,
+  type Pause,
   selectBases,
+  startOfWriting,
 } from '#features/shared/tree-history/worker/replay.ts';
 import { unlessUnusable } from '#features/shared/tree-history/worker/tree-history.ts';
 import {
@@ -25,13 +28,12 @@ import {
 } from '#features/shared/tree-history/worker/wal-reader.ts';
 import { type ChainBackup, listChainBackups, openJournal } from './backup-chain.ts';
 import { termAt } from './replay.ts';
-import { readSnapshotState } from './store-state.ts';
 import { loadBackup } from './stored-tree.ts';
 
 interface State extends StatePoint {
   readonly digest: string | null;
   readonly writtenAtMs: number;
-  load(): Promise<StoreState | null>;
+  load(pause: Pause): Promise<StoreState | null>;
 }
 
 interface Directory {
@@ -92,8 +94,8 @@ export class RaftHistory implements RaftLogs {
         .filter((state) => state.zxid === zxid)
         .map(
           ({ load }) =>
-            () =>
-              load().then((state) => state && raftReplay(state, this)),
+            (pause: Pause) =>
+              load(pause).then((state) => state && raftReplay(state, this)),
         ),
     }));
     return { bases, last: Math.max(0, ...committed), replacements: [] };
@@ -165,10 +167,15 @@ function stateOfSnapshot(
   const opened = SnapshotReader.open(disk, `${snapshotFolder}/${name}`, identity.cluster);
   if (!opened.ok) return null;
   const { index, term, zxid, digest } = opened.value.info;
-  const writtenAtMs = statSync(join(folder, snapshotFolder, name), { throwIfNoEntry: false })?.mtimeMs ?? 0;
-  const load = async () => {
-    const loaded = readSnapshotState(opened.value);
-    return loaded.ok ? loaded.value : null;
+  const writtenAtMs = startOfWriting(join(folder, snapshotFolder, name));
+  const load = async (pause: Pause) => {
+    const loader = new StoreLoader();
+    for (const chunk of opened.value.chunks()) {
+      if (!chunk.ok) return null;
+      loader.push(chunk.value);
+      await pause();
+    }
+    return loader.finish().state;
   };
   return { index, term, zxid, digest, writtenAtMs, load };
 }

@@ -8,7 +8,7 @@ import {
   type StoreState as ReplicatedState,
 } from '#engine/store/store-state.ts';
 import type { Inspection } from '#engine/wal/offline/inspect.ts';
-import type { SnapshotInfo, SnapshotReader } from '#engine/wal/snapshot-reader.ts';
+import type { SnapshotInfo } from '#engine/wal/snapshot-reader.ts';
 import { errorText } from '#i18n/error.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { recoveryMessages } from '#i18n/messages/recovery.en.ts';
@@ -43,13 +43,10 @@ export function loadSnapshot(
   { index }: Pick<SnapshotInfo, 'index'>,
 ): Result<ReplicatedState, DisplayText> {
   const opened = snapshots.open(index);
-  return opened.ok ? readSnapshotState(opened.value) : fail(opened.error.what);
-}
-
-export function readSnapshotState(reader: SnapshotReader): Result<ReplicatedState, DisplayText> {
+  if (!opened.ok) return fail(opened.error.what);
   const loader = new StoreLoader();
   try {
-    for (const chunk of reader.chunks()) {
+    for (const chunk of opened.value.chunks()) {
       if (!chunk.ok) return fail(chunk.error.what);
       loader.push(chunk.value);
     }

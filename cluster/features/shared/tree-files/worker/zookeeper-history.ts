@@ -1,4 +1,5 @@
 /** Finds the snapshots and transaction logs that give the past of a local ensemble of ZooKeeper servers. */
+
 import { statSync } from 'node:fs';
 import { epochZxids, lastTransaction } from '#api/history/log-ranges.ts';
 import { isSystemError } from '#control/jobs/file-errors.ts';
@@ -8,6 +9,7 @@ import {
   countCommitted,
   type HistoryFiles,
   selectBases,
+  startOfWriting,
 } from '#features/shared/tree-history/worker/replay.ts';
 import { zooKeeperReplay } from '#features/shared/tree-history/worker/zookeeper-replay.ts';
 import type { Txn } from '#zookeeper-files/format/txn.ts';
@@ -42,7 +44,7 @@ export class ZooKeeperHistory {
         { length: attemptsMax },
         (_, attempt) => () => this.#open(copies[attempt % copies.length]?.path ?? path, attempt),
       );
-      return { key: `${zxid} ${mtimeMs}`, zxid, writtenAtMs: mtimeMs, readers };
+      return { key: `${zxid} ${mtimeMs}`, zxid, writtenAtMs: startOfWriting(path), readers };
     });
     return { bases, last: lastTransaction(committed), replacements };
   }

@@ -7,7 +7,6 @@ import {
   type TreeChange,
   type ValueExcerpt,
 } from '#api/tree/tree-history.ts';
-import { ByteWriter } from '#base/bytes.ts';
 import type { Replay, Transaction } from './replay.ts';
 
 export interface Change {
@@ -54,7 +53,9 @@ export class ChangeIndex {
   length = 0;
   readonly #paths = new Table<string>();
   readonly #sessions = new Table<Transaction['session']>();
-  readonly #excerpts = new ByteWriter();
+  /** Two for each change, each preceded by its length. */
+  #excerpts = new Uint8Array(0);
+  #excerptsEnd = 0;
   #numbers = new Float64Array(0);
   #words = new Int32Array(0);
 
@@ -90,13 +91,7 @@ export class ChangeIndex {
 
   /** The number of changes up to a moment. */
   countUpTo(zxid: number): number {
-    let [low, high] = [0, this.length];
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.zxidAt(middle) <= zxid) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return countLeading(this.length, (row) => this.zxidAt(row) <= zxid);
   }
 
   /** Returns a test of a row. It is valid until a change is added. */
@@ -117,9 +112,9 @@ export class ChangeIndex {
   at(row: number): TreeChange {
     const [zxid, flags] = [this.zxidAt(row), this.#word(row, words.flags)];
     const session = this.#sessions.values[this.#word(row, words.session)];
-    const stored = this.#excerpts.written().subarray(this.#word(row, words.excerpt));
+    const stored = this.#excerpts.subarray(this.#word(row, words.excerpt));
     const isShifted = (flags & shiftedFlag) !== 0;
-    const split = 2 + (stored[0] ?? 0);
+    const split = 1 + (stored[0] ?? 0);
     return {
       zxid: String(zxid),
       part: row - this.countUpTo(zxid - 1),
@@ -132,9 +127,9 @@ export class ChangeIndex {
       origin: flags >>> 12,
       isEphemeral: (flags & ephemeralFlag) !== 0,
       version: this.#word(row, words.version),
-      before: excerptOf(stored.subarray(2, split), this.#word(row, words.before), isShifted),
+      before: excerptOf(stored.subarray(1, split), this.#word(row, words.before), isShifted),
       after: excerptOf(
-        stored.subarray(split, split + (stored[1] ?? 0)),
+        stored.subarray(split + 1, split + 1 + (stored[split] ?? 0)),
         this.#word(row, words.after),
         isShifted,
       ),
@@ -145,7 +140,8 @@ export class ChangeIndex {
     if (this.length * words.count === this.#words.length) this.#grow();
     const { before, after } = change;
     const start = excerptStart(before, after);
-    const [numberAt, wordAt] = [this.length * numbers.count, this.length * words.count];
+    const numberAt = this.length * numbers.count;
+    const wordAt = this.length * words.count;
     this.#numbers[numberAt + numbers.zxid] = zxid;
     this.#numbers[numberAt + numbers.timeMs] = this.lastTimeMs ?? 0;
     this.#numbers[numberAt + numbers.index] = index;
@@ -160,24 +156,31 @@ export class ChangeIndex {
     this.#words[wordAt + words.version] = change.version;
     this.#words[wordAt + words.before] = before?.length ?? -1;
     this.#words[wordAt + words.after] = after?.length ?? -1;
-    this.#words[wordAt + words.excerpt] = this.#excerpts.length;
-    const lengthOf = (value: Uint8Array | null) => Math.min(excerptBytes, (value?.length ?? start) - start);
-    this.#excerpts.writeUint8(lengthOf(before));
-    this.#excerpts.writeUint8(lengthOf(after));
-    if (before !== null) this.#excerpts.writeBytes(before.subarray(start, start + excerptBytes));
-    if (after !== null) this.#excerpts.writeBytes(after.subarray(start, start + excerptBytes));
+    this.#words[wordAt + words.excerpt] = this.#excerptsEnd;
+    this.#writeExcerpt(before, start);
+    this.#writeExcerpt(after, start);
     this.length += 1;
+  }
+
+  /** A loop is faster than a subarray for so few bytes. */
+  #writeExcerpt(value: Uint8Array | null, start: number): void {
+    const length = Math.min(excerptBytes, (value?.length ?? start) - start);
+    const excerpts = this.#excerpts;
+    const at = this.#excerptsEnd + 1;
+    excerpts[at - 1] = length;
+    for (let offset = 0; offset < length; offset += 1)
+      excerpts[at + offset] = value?.[start + offset] as number;
+    this.#excerptsEnd = at + length;
   }
 
   #grow(): void {
     const capacity = Math.max(256, Math.ceil(this.length * 1.5));
-    const [grownNumbers, grownWords] = [
-      new Float64Array(capacity * numbers.count),
-      new Int32Array(capacity * words.count),
-    ];
-    grownNumbers.set(this.#numbers);
-    grownWords.set(this.#words);
-    [this.#numbers, this.#words] = [grownNumbers, grownWords];
+    this.#numbers = withContent(new Float64Array(capacity * numbers.count), this.#numbers);
+    this.#words = withContent(new Int32Array(capacity * words.count), this.#words);
+    this.#excerpts = withContent(
+      new Uint8Array(this.#excerptsEnd + (capacity - this.length) * 2 * (1 + excerptBytes)),
+      this.#excerpts.subarray(0, this.#excerptsEnd),
+    );
   }
 
   #number(row: number, column: number): number {
@@ -187,6 +190,25 @@ export class ChangeIndex {
   #word(row: number, column: number): number {
     return this.#words[row * words.count + column] as number;
   }
+}
+
+function withContent<Grown extends Float64Array | Int32Array | Uint8Array>(
+  grown: Grown,
+  content: ArrayLike<number>,
+): Grown {
+  grown.set(content);
+  return grown;
+}
+
+/** A binary search for the number of positions that pass a test, which no position passes after one has failed. */
+export function countLeading(length: number, passes: (position: number) => boolean): number {
+  let [low, high] = [0, length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (passes(middle)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }
 
 /** Numbers the distinct values of a column. */

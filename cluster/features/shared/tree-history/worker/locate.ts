@@ -21,13 +21,12 @@ export async function locate(
   const exclusion = isInclusive ? 0 : 1;
   const moment =
     at.kind === 'zxid' ? Number(at.zxid) - exclusion : await momentAt(history, at.timeMs - exclusion);
-  await history.withTrees([moment], () => undefined);
-  const index = await history.changesAt(moment);
-  const row = (index?.countUpTo(moment) ?? 0) - 1;
-  const mark = index?.marks.findLast(({ zxid }) => Number(zxid) <= moment);
-  const isAfterMark = mark !== undefined && (row === -1 || Number(mark.zxid) > (index?.zxidAt(row) ?? 0));
-  const atMs = isAfterMark ? mark.toMs : row === -1 ? index?.firstTimeMs : index?.timeAt(row);
-  return { zxid: String(moment), atMs: atMs ?? null };
+  const index = await history.withTrees([moment], (past) => past.index);
+  const row = index.countUpTo(moment) - 1;
+  const mark = index.marks.findLast(({ zxid }) => Number(zxid) <= moment);
+  const isAfterMark = mark !== undefined && (row === -1 || Number(mark.zxid) > index.zxidAt(row));
+  const atMs = isAfterMark ? mark.toMs : row === -1 ? index.firstTimeMs : index.timeAt(row);
+  return { zxid: String(moment), atMs };
 }
 
 /** As in the log of a server, the first transaction with a later time ends the search. */
@@ -35,8 +34,7 @@ async function momentAt(history: TreeHistory, timeMs: number): Promise<number> {
   const { pieces } = history;
   const guess = pieces.findLast(({ writtenAtMs }) => writtenAtMs <= timeMs) ?? pieces[0];
   // The tree is needed next, so the piece is replayed only once.
-  if (guess !== undefined) await history.open(guess.from);
-  let index = (guess && (await history.changesAt(guess.from))) ?? (await history.newest());
+  let index = (guess && (await history.openUntil(guess, timeMs))) ?? (await history.newest());
   while ((index.firstTimeMs ?? Number.POSITIVE_INFINITY) > timeMs) {
     const earlier = await history.changesBefore(index);
     if (earlier === null && index.firstTimeMs === null) break;

@@ -5,14 +5,22 @@ import { isWithin, systemPath } from '#base/path.ts';
 import type { SessionIdMapper } from '#engine/store/snapshot-file/file-format.ts';
 import type { Tree } from '#engine/store/tree.ts';
 import { ChangeIndex } from './change-index.ts';
-import type { Replay, Transaction } from './replay.ts';
+import type { Pause, Replay, Transaction } from './replay.ts';
 import { UndoJournal } from './undo-journal.ts';
 
 /** It is valid until the history is asked for another moment. */
 export interface PastTree {
   readonly tree: Tree;
   readonly zxid: Zxid;
+  /** The changes of its piece, at least up to that moment. */
+  readonly index: ChangeIndex;
   readonly toOriginalId?: SessionIdMapper;
+}
+
+/** How far a piece is needed: up to a moment, beyond a time, or with neither up to its end. */
+export interface Goal {
+  readonly moment?: number;
+  readonly timeMs?: number;
 }
 
 const transactionsPerTurn = 1_000;
@@ -22,32 +30,48 @@ const journalBytesMax = 1024 ** 3;
 export class OpenPiece {
   readonly key: string;
   readonly index: ChangeIndex;
-  /** The end that was last requested. The files may end earlier. */
+  /** The end up to which it has last been replayed. The files may end earlier. */
   to = -1;
   readonly #replay: Replay;
   readonly #journal: UndoJournal;
+  #pending: { readonly to: number; readonly transactions: Iterator<Transaction> } | null = null;
   /** No client has written to a new ensemble yet. */
   #isUnused: boolean;
 
-  constructor(key: string, replay: Replay) {
+  /** Without `isReversible`, only its index can be used. */
+  constructor(key: string, replay: Replay, { isReversible }: { readonly isReversible: boolean }) {
     this.key = key;
     this.#replay = replay;
-    this.#journal = new UndoJournal(replay.tree);
+    this.#journal = new UndoJournal(replay.tree, { isReversible });
     this.index = new ChangeIndex(replay);
     this.#isUnused = replay.first === 0;
   }
 
-  /** Replays the transactions up to `to`. Returns false if the result is wrong; the piece must then be discarded. */
-  async extend(to: number, pause: () => Promise<unknown>): Promise<boolean> {
-    this.to = to;
-    if (to <= this.index.last) return true;
+  /** The piece has been replayed far enough for this goal. */
+  reaches({ moment = Number.POSITIVE_INFINITY, timeMs = Number.POSITIVE_INFINITY }: Goal): boolean {
+    return !this.#isUnused && (this.index.last >= moment || (this.index.lastTimeMs ?? 0) > timeMs);
+  }
+
+  /**
+   * Replays the transactions up to `to`, or only until the goal is reached if no later one is needed to confirm that.
+   * Returns false if the result is wrong. The piece must then be discarded.
+   */
+  async extend(
+    to: number,
+    { goal, pause }: { readonly goal: Goal; readonly pause: Pause },
+  ): Promise<boolean> {
     this.#journal.record();
-    let count = 0;
-    for (const transaction of await this.#replay.advance(to)) {
-      this.#add(transaction);
-      if (this.#journal.sizeBytes > journalBytesMax) break;
-      if (++count % transactionsPerTurn === 0) await pause();
+    for (let count = 1; this.index.last < to && this.#journal.sizeBytes <= journalBytesMax; count += 1) {
+      if (this.#replay.canStopEarly && this.reaches(goal)) return true;
+      this.#pending ??= { to, transactions: (await this.#replay.advance(to))[Symbol.iterator]() };
+      const next = this.#pending.transactions.next();
+      if (!next.done) this.#add(next.value);
+      else if (this.#pending.to === to) break;
+      else this.#pending = null;
+      if (count % transactionsPerTurn === 0) await pause();
     }
+    this.#pending = null;
+    this.to = to;
     return this.#replay.isConfirmed();
   }
 
@@ -59,7 +83,12 @@ export class OpenPiece {
     this.#journal.moveTo(moment);
     this.#replay.refresh?.();
     const { toOriginalId } = this.#replay;
-    return { tree: this.#journal.tree, zxid: zxid(moment), ...(toOriginalId && { toOriginalId }) };
+    return {
+      tree: this.#journal.tree,
+      zxid: zxid(moment),
+      index: this.index,
+      ...(toOriginalId && { toOriginalId }),
+    };
   }
 
   #add(transaction: Transaction): void {

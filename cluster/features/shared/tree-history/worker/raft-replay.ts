@@ -22,6 +22,7 @@ export function raftReplay(state: StoreState, logs: RaftLogs): Replay {
     get tree() {
       return state.tree;
     },
+    canStopEarly: true,
     async advance(to) {
       const { appliedIndex: index, term, zxid } = state;
       return applyAll(state, await logs.entriesAfter({ index, term, zxid }, to));

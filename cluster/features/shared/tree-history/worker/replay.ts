@@ -1,4 +1,5 @@
 /** What the history needs from the files of an engine: states, and the transactions that follow each of them. */
+import { statSync } from 'node:fs';
 import type { LogOperation } from '#api/history/log.ts';
 import { epochOf } from '#api/history/log-ranges.ts';
 import type { SessionIdMapper } from '#engine/store/snapshot-file/file-format.ts';
@@ -25,11 +26,16 @@ export interface Replay {
   readonly toOriginalId?: SessionIdMapper;
   /** Applies the committed transactions up to `to`, as far as the files have them, and yields each one afterwards. */
   advance(to: number): Promise<Iterable<Transaction>>;
+  /** Its logs alone show that a transaction is committed, so a state needs no confirmation by a later digest. */
+  readonly canStopEarly?: true;
   /** Whether the files show no other tree for the last transaction. */
   isConfirmed(): boolean;
   /** Recomputes what the servers keep outside their transactions. */
   refresh?(): void;
 }
+
+/** Lets more urgent work run. */
+export type Pause = () => Promise<unknown>;
 
 /** A snapshot, a backup or the empty tree of a new ensemble. */
 export interface Base {
@@ -39,7 +45,7 @@ export interface Base {
   /** About when it was written. A search for a time begins there. */
   readonly writtenAtMs: number;
   /** Each reads other files, and returns null or throws `UnusableFile` if they are unusable. */
-  readonly readers: readonly (() => Promise<Replay | null>)[];
+  readonly readers: readonly ((pause: Pause) => Promise<Replay | null>)[];
 }
 
 /** The files of the servers were replaced. Their last transaction was `afterZxid` at `atMs`, or at an unknown time if that is 0. */
@@ -77,4 +83,10 @@ export function selectBases<State extends { readonly zxid: number }>(
   for (const state of groups.flatMap((states) => states.toSorted((a, b) => b.zxid - a.zxid)))
     if (state.zxid < (selected.at(-1)?.zxid ?? Number.POSITIVE_INFINITY)) selected.push(state);
   return selected.reverse();
+}
+
+/** A large snapshot takes seconds to write, and holds the state of its start. */
+export function startOfWriting(file: string): number {
+  const { birthtimeMs = 0, mtimeMs = 0 } = statSync(file, { throwIfNoEntry: false }) ?? {};
+  return Math.min(birthtimeMs || mtimeMs, mtimeMs);
 }

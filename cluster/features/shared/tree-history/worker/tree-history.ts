@@ -10,7 +10,7 @@ import { isSystemError } from '#control/jobs/file-errors.ts';
 import { Refusal, UnusableFile } from '#control/jobs/unusable-file.ts';
 import { treeHistoryErrors as errors } from '#i18n/messages/tree-history.en.ts';
 import type { ChangeIndex } from './change-index.ts';
-import { OpenPiece, type PastTree } from './open-piece.ts';
+import { type Goal, OpenPiece, type PastTree } from './open-piece.ts';
 import type { Base, HistoryFiles } from './replay.ts';
 
 export interface Piece extends Base {
@@ -152,10 +152,10 @@ export class TreeHistory {
     });
   }
 
-  /** Loads the tree of the piece that has the moment, if there is one. */
-  async open(moment: number): Promise<void> {
-    const piece = this.#pieceAt(moment);
-    if (piece !== undefined) await this.#exclusively(() => this.#open(piece, { moment, used: [] }));
+  /** Loads the tree of a piece up to a time, and returns the changes that it has so far. Null if it is unusable. */
+  async openUntil(piece: Piece, timeMs: number): Promise<ChangeIndex | null> {
+    const open = await this.#exclusively(() => this.#open(piece, { goal: { timeMs }, used: [] }));
+    return open?.index ?? null;
   }
 
   /** The moment just before a recovery stands for the state of its survivor. */
@@ -186,12 +186,12 @@ export class TreeHistory {
     const { key } = piece;
     const isNewest = key === this.pieces.at(-1)?.key;
     if (isNewest || this.#trees.some((it) => it.key === key))
-      return this.#exclusively(() => this.#open(piece, { moment: piece.to, used: [] }));
+      return this.#exclusively(() => this.#open(piece, { goal: {}, used: [] }));
     const pause = () => nextTurn().then(() => this.#turn);
     const reading =
       this.#reading.get(key) ??
       pause()
-        .then(() => this.#replay(piece, pause))
+        .then(() => this.#replay(piece, { goal: {}, pause, isReversible: false }))
         .finally(() => this.#reading.delete(key));
     this.#reading.set(key, reading);
     return reading;
@@ -203,7 +203,7 @@ export class TreeHistory {
       const oldest = this.pieces[0];
       if (oldest === undefined) throw new Refusal(errors.empty());
       if (piece === undefined) throw new Refusal(errors.beforeStart({ zxid: hex(oldest.from) }));
-      const open = await this.#open(piece, { moment, used });
+      const open = await this.#open(piece, { goal: { moment }, used });
       if (open !== null && this.#pieceAt(moment)?.key === piece.key) return open;
     }
   }
@@ -211,20 +211,25 @@ export class TreeHistory {
   /** Prefers the tree that is nearest to the moment. Null if the piece is unusable. */
   async #open(
     piece: Piece,
-    { moment, used }: { readonly moment: number; readonly used: readonly OpenPiece[] },
+    { goal, used }: { readonly goal: Goal; readonly used: readonly OpenPiece[] },
   ): Promise<OpenPiece | null> {
+    const { moment = Number.POSITIVE_INFINITY } = goal;
     const [nearest] = this.#trees
       .filter((it) => it.key === piece.key && !used.includes(it) && it.index.last <= piece.to)
-      .sort((a, b) => a.distanceTo(moment) - b.distanceTo(moment));
+      .sort(
+        (a, b) =>
+          Number(b.reaches(goal)) - Number(a.reaches(goal)) || a.distanceTo(moment) - b.distanceTo(moment),
+      );
     this.#trees = this.#trees.filter((it) => it !== nearest).slice(1 - treesMax);
-    const isCurrent = nearest !== undefined && (nearest.to === piece.to || moment <= nearest.index.last);
+    const options = { goal, pause: nextTurn, isReversible: true };
     // A forced recovery can discard transactions that the tree already has, so that it cannot be continued.
     const isUsable =
-      isCurrent ||
-      (nearest !== undefined &&
-        (await unlessUnusable(() => nearest.extend(piece.to, nextTurn))) &&
-        nearest.index.last === piece.to);
-    const open = isUsable ? nearest : await this.#replay(piece, nextTurn);
+      nearest !== undefined &&
+      (nearest.to === piece.to ||
+        nearest.reaches(goal) ||
+        ((await unlessUnusable(() => nearest.extend(piece.to, options))) &&
+          (nearest.reaches(goal) || nearest.index.last === piece.to)));
+    const open = isUsable ? nearest : await this.#replay(piece, options);
     if (open === null) return null;
     if (open.to === piece.to) this.#store(open);
     this.#trees = [...this.#trees, open];
@@ -232,21 +237,20 @@ export class TreeHistory {
   }
 
   /** If no reader gives a confirmed result, the piece consists of its first state alone. */
-  async #replay(piece: Piece, pause: () => Promise<unknown>): Promise<OpenPiece | null> {
-    const attempts = [
-      ...piece.readers.map((reader) => ({ reader, to: piece.to })),
-      ...piece.readers.map((reader) => ({ reader, to: -1 })),
-    ];
-    for (const { reader, to } of attempts) {
-      const replay = await unlessUnusable(reader);
-      if (replay === null) continue;
-      const open = new OpenPiece(piece.key, replay);
-      if (!(await unlessUnusable(() => open.extend(to, pause))) || !replay.isConfirmed()) continue;
-      open.to = piece.to;
-      this.#starts.set(piece.key, open.index.first);
-      this.#store(open);
-      return open;
-    }
+  async #replay(
+    piece: Piece,
+    options: Parameters<OpenPiece['extend']>[1] & { readonly isReversible: boolean },
+  ): Promise<OpenPiece | null> {
+    for (const to of [piece.to, -1])
+      for (const reader of piece.readers) {
+        const replay = await unlessUnusable(() => reader(options.pause));
+        const open = replay && new OpenPiece(piece.key, replay, options);
+        if (open === null || !(await unlessUnusable(() => open.extend(to, options)))) continue;
+        if (to === -1) open.to = piece.to;
+        this.#starts.set(piece.key, open.index.first);
+        if (open.to === piece.to) this.#store(open);
+        return open;
+      }
     this.#starts.set(piece.key, null);
     return null;
   }

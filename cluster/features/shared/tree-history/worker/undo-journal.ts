@@ -12,7 +12,7 @@ import type { Tree, TreeObserver } from '#engine/store/tree.ts';
 import type { Znode } from '#engine/store/znode.ts';
 import type { LoadedZnode } from '#engine/store/znode-fields.ts';
 import { copyOf } from '#zookeeper-files/format/imported-tree.ts';
-import type { Change } from './change-index.ts';
+import { type Change, countLeading } from './change-index.ts';
 
 type Step =
   | { readonly kind: 'presence'; readonly path: string; readonly znode: LoadedZnode | null }
@@ -40,6 +40,7 @@ export class UndoJournal implements TreeObserver {
   tree: Tree;
   /** An estimate of the memory that the steps take. */
   sizeBytes = 0;
+  readonly #isReversible: boolean;
   readonly #steps: Step[] = [];
   /** The zxid of each step of a finished transaction. */
   readonly #zxids: number[] = [];
@@ -47,13 +48,16 @@ export class UndoJournal implements TreeObserver {
   #position = 0;
   #changes: Change[] = [];
 
-  constructor(tree: Tree) {
+  constructor(tree: Tree, { isReversible }: { readonly isReversible: boolean }) {
+    this.#isReversible = isReversible;
     this.tree = tree;
   }
 
   /** The number of steps between the present state and a moment. */
   distanceTo(zxid: number): number {
-    return Math.abs(this.#zxids.findLastIndex((it) => it <= zxid) + 1 - this.#position);
+    return Math.abs(
+      countLeading(this.#zxids.length, (step) => (this.#zxids[step] as number) <= zxid) - this.#position,
+    );
   }
 
   moveTo(zxid: number): void {
@@ -78,6 +82,7 @@ export class UndoJournal implements TreeObserver {
       this.tree = tree;
       tree.observer = this;
     }
+    if (!this.#isReversible) this.#steps.length = 0;
     for (; this.#position < this.#steps.length; this.#position += 1) {
       this.#zxids.push(zxid);
       this.sizeBytes += bytesPerStep;
