@@ -15,7 +15,7 @@ describe.skipIf(!hasChromium)('the past of the tree', () => {
       await client.create({ path, data: encodeUtf8(value) });
     await client.setData({ path: '/shop/db', data: encodeUtf8('db-1:5432') });
     await client.close();
-    for (const path of ['/shop/db', '/shop/limits', '/shop']) await live.muster('delete', path);
+    for (const path of ['/shop/db', '/shop/limits', '/shop']) await live.muster('rm', path);
     await live.muster('set', '/other', '2');
   });
   afterAll(() => live.close());
