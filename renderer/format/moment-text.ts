@@ -5,7 +5,9 @@ import { parsePastTime } from '#base/timestamp.ts';
 
 const localTime = /^(?:(\d{4})-(\d\d)-(\d\d)[T ])?(\d\d?):([0-5]\d)(?::([0-5]\d)(?:[.,](\d{1,3}))?)?$/;
 
-/** A time of day is the latest such time up to `endMs`, and a duration counts back from there. */
+const hourMs = 3_600_000;
+
+/** A time of day is the latest such time up to an hour after `endMs`. A duration counts back from `endMs`. */
 export function parseMoment(input: string, endMs: number): LogLocator | null {
   const text = input.normalize('NFKC').trim();
   const timeMs = parseLocalTime(text, endMs) ?? (/^\d+$/.test(text) ? null : parsePastTime(text, endMs));
@@ -22,6 +24,6 @@ function parseLocalTime(text: string, endMs: number): number | null {
   if (day !== undefined && (date.getDate() !== Number(day) || date.getMonth() + 1 !== Number(month)))
     return null;
   date.setHours(Number(hours), Number(minutes), Number(seconds), Number(fraction.padEnd(3, '0')));
-  if (year === undefined && date.getTime() > endMs) date.setDate(date.getDate() - 1);
+  if (year === undefined && date.getTime() > endMs + hourMs) date.setDate(date.getDate() - 1);
   return date.getTime();
 }

@@ -2,6 +2,7 @@
  * A fake console server whose state is set by tests. It uses the real protocol and schemas over any text
  * socket.
  */
+
 import {
   type CommandInput,
   type CommandName,
@@ -22,6 +23,7 @@ import type { TreeOperationOutcome } from '#api/tree/tree-operations.ts';
 import type { View, ViewSnapshot } from '#api/views.ts';
 import type { WorkloadView } from '#api/workload/workload.ts';
 import { ok, type Result } from '#base/result.ts';
+import { sampleChanges, sampleOverview } from '#renderer/store/testing/history-samples.ts';
 import { sampleLanes } from '#renderer/store/testing/lane-samples.ts';
 import {
   idleWorkload,
@@ -79,6 +81,9 @@ export class ScriptedServer {
     ['watch.fired', { watches: [], total: 0 }],
     ['request.list', { rows: [], hasMore: false, next: 0, omittedSums: 0, gaps: [] }],
     ['request.groups', { groups: [], total: 0, gaps: [] }],
+    ['history.read', sampleOverview],
+    ['history.changes', sampleChanges()],
+    ['history.fate', { kind: 'absent', since: sampleOverview.first, isComplete: true }],
     ['instance.list', []],
     ['connection.list', []],
     ['connection.health', []],

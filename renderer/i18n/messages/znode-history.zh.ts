@@ -72,7 +72,7 @@ export const zh = {
   'fate.restore': '于 {time} 因还原整个数据树而移除。',
   'fate.recovery': '于 {time} 因强制恢复而移除。',
   'fate.gap': '它在历史的缺口期间消失，该缺口于 {time} 结束。',
-  'fate.client': '{name}（pid {pid}）',
+  'fate.client': '{name}（进程 {pid}）',
   'fate.session': '客户端 {id}',
   'fate.show': '查看删除前的状态',
   'fate.restoreButton': '还原…',

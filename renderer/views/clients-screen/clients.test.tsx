@@ -251,7 +251,7 @@ describe('a write', () => {
   it('opens as a trace, whose bars show where the time went', async () => {
     respondWithRows([write]);
     respond('request.trace', trace);
-    scripted.server.rejections.set('znode.getAt', 'The log was compacted.');
+    scripted.server.rejections.set('history.znode', 'The log was compacted.');
     await open('#/clients/requests');
     await click('row', /setData/);
     expect(location.hash).toBe('#/clients/requests?row=5');
@@ -264,8 +264,8 @@ describe('a write', () => {
     panel().getByRole('row', { name: 'search notified by member 1 after 400 ms' });
     panel().getByText('Some notifications are only counted.');
     await panel().findByText('The past values are unavailable.');
-    expect(inputsOf('znode.getAt')).toEqual(
-      ['4294967311', '4294967312'].map((zxid) => ({ path: '/config', zxid })),
+    expect(inputsOf('history.znode')).toEqual(
+      ['4294967311', '4294967312'].map((at) => ({ path: '/config', at })),
     );
   });
 
@@ -280,7 +280,7 @@ describe('a write', () => {
     expect(panel().getByRole('list', { name: 'Operations of the multi' }).textContent).toBe(
       '1check/aOK2delete/bOKValueand 1 more',
     );
-    await vi.waitFor(() => expect(inputsOf('znode.getAt')).toMatchObject([{ path: '/b' }, { path: '/b' }]));
+    await vi.waitFor(() => expect(inputsOf('history.znode')).toMatchObject([{ path: '/b' }, { path: '/b' }]));
   });
 
   it('says that its row has been dropped', async () => {

@@ -1,9 +1,10 @@
 /** A button of the Znodes screen does what was shown when it appeared. */
+
 import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { ZnodeAcl } from '#api/tree/znode.ts';
-import { encodeBytes, utf8Bytes } from '#renderer/format/bytes.ts';
-import { noon, sampleRemote } from '#renderer/store/testing/samples.ts';
+import { sampleChange } from '#renderer/store/testing/history-samples.ts';
+import { sampleRemote } from '#renderer/store/testing/samples.ts';
 import { typeIntoEditor } from '#renderer/ui/testing/type-into-editor.ts';
 import { ScriptedConsole } from '../testing/scripted-console.tsx';
 
@@ -100,23 +101,13 @@ it('lets the user choose the ACL of a znode whose own could not be read', async 
   expect(inputsOf('znode.create')).toEqual([]);
 });
 
-it('recreates a znode from its history with its ACL', async () => {
-  const data = encodeBytes(utf8Bytes('then'));
-  const change = { index: 9, term: 1, atMs: noon, operation: 'create', session: null, origin: 1, version: 4 };
-  const changes = [{ ...change, what: 'created', zxid: '5', sizeBytes: 4, data }];
-  const reach = { index: 0, zxid: '0' };
-  scripted.server.responses.set('znode.history', {
-    path: '/gone',
-    changes,
-    more: 0,
-    reach,
-    upTo: '99999999999',
-  });
-  scripted.server.responses.set('znode.getAt', { version: 0, data, acl: writableByAll });
+it('restores a deleted znode only through the preview', async () => {
+  const change = sampleChange({ kind: 'deleted', operation: 'delete', path: '/gone', zxid: '9' });
+  scripted.server.responses.set('history.fate', { kind: 'deleted', change, restorePoint: '4', znodes: 1 });
   await open('/gone');
-  await click('Show history');
-  await click('Recreate with this value');
-  expect(inputsOf('znode.create')).toMatchObject([{ path: '/gone', acl: writableByAll, initialVersion: 5 }]);
+  await click('Restore…');
+  expect(location.hash).toBe('#/backups?path=%2Fgone&before=5');
+  expect([...inputsOf('znode.create'), ...inputsOf('backup.restore')]).toEqual([]);
 });
 
 it('needs a custom ACL below a parent whose ACL is hidden, and proposes none that a server rejects', async () => {

@@ -1,10 +1,11 @@
 // @module-tag slow-file
+
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { act, cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { ZnodeHistory } from '#api/tree/znode-commands.ts';
 import { decodeBytes, encodeBytes, utf8Bytes } from '#renderer/format/bytes.ts';
-import { noon, sampleStat } from '#renderer/store/testing/samples.ts';
+import { sampleChange, sampleChanges } from '#renderer/store/testing/history-samples.ts';
+import { sampleStat, sampleZnode } from '#renderer/store/testing/samples.ts';
 import { typeIntoEditor } from '#renderer/ui/testing/type-into-editor.ts';
 import { ScriptedConsole } from '../testing/scripted-console.tsx';
 
@@ -125,29 +126,26 @@ describe('value editor', () => {
 
 it('restores an earlier version through the review step', async () => {
   scripted.server.znodes.write('/app/config', 'now');
-  const change = { index: 9, term: 1, atMs: noon, operation: 'setData', session: '7', origin: 1 } as const;
   const data = encodeBytes(utf8Bytes('then'));
-  const history: ZnodeHistory = {
-    path: '/app/config',
-    changes: [{ ...change, what: 'created', zxid: '5', version: 0, sizeBytes: 4, data }],
-    more: 0,
-    reach: { index: 0, zxid: '0' },
-    upTo: '99999999999',
-  };
-  scripted.server.responses.set('znode.history', history);
+  const { stat } = sampleZnode('/app/config', 'then');
+  const nature = { kind: 'persistent', owner: null, ttlMs: null };
+  scripted.server.responses
+    .set('history.changes', sampleChanges(sampleChange({ path: '/app/config' })))
+    .set('history.znode', { path: '/app/config', data, stat, acl: [], nature });
   await open('#/znodes/app/config');
   await click('Changes', 'tab');
+  fireEvent.click(await screen.findByRole('row', { name: /Data written/ }));
   await screen.findByRole('button', { name: 'Restore this version…' });
   await click('Restore this version…');
   await click('Write if still version 0');
   expect(textAt('/app/config')).toBe('then');
 });
 
-it('reports watched changes on other screens', async () => {
+it('reports the watched changes of a remote cluster on other screens', async () => {
+  scripted.server.purpose = 'foreign';
   scripted.server.znodes.write('/app/config', 'one');
   await open('#/znodes/app/config');
   await click('Changes', 'tab');
-  await click('Live', 'radio');
   await click('Watch this znode');
   await scripted.updateServer(({ znodes }) => znodes.write('/app/config', 'two'));
   screen.getByRole('row', { name: /Data written/ });

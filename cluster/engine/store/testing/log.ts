@@ -2,7 +2,7 @@
 
 import type { Entry } from '#base/entry.ts';
 import { incarnation, logIndex, memberId, type SessionId, type Term, term } from '#base/ids.ts';
-import type { MembershipRecord } from '#base/membership.ts';
+import { emptyMembership, type MembershipRecord } from '#base/membership.ts';
 import { encodeMembershipRecord } from '#base/membership-codec.ts';
 import { encodeUtf8 } from '#base/utf8.ts';
 import { openAcl } from '../acl.ts';
@@ -40,6 +40,17 @@ export class TestLog {
     return this.#append('membership', encodeMembershipRecord(record));
   }
 
+  /** Appends the entry with which a forced recovery begins a term. */
+  recover(): Applied {
+    this.#term = term(this.#term + 1);
+    return this.membership({ membership: emptyMembership, cause: 'recovered' });
+  }
+
+  /** The timestamp of the last entry, plus the `sleep` time since. */
+  get nowMs(): number {
+    return this.entries.length + this.#sleptMs;
+  }
+
   sleep(durationMs: number): void {
     this.#sleptMs += durationMs;
   }
@@ -56,10 +67,7 @@ export class TestLog {
     body: CommandBody,
     stream: { readonly origin: Origin; readonly sequence: number },
   ): Applied {
-    return this.#append(
-      'command',
-      stampCommand(this.entries.length + 1 + this.#sleptMs, encodeCommand({ ...stream, body })),
-    );
+    return this.#append('command', stampCommand(this.nowMs + 1, encodeCommand({ ...stream, body })));
   }
 
   openSession(origin: Origin = originOne): SessionId {

@@ -43,9 +43,11 @@ const identityFile = 'identity';
 /** All methods throw system errors. */
 export class RetainedFiles {
   readonly path: string;
+  readonly #bytesMax: number;
 
-  constructor(path: string) {
+  constructor(path: string, bytesMax = retainedBytesMax) {
     this.path = path;
+    this.#bytesMax = bytesMax;
   }
 
   /** Newest first. */
@@ -142,7 +144,7 @@ export class RetainedFiles {
     if (files.length === 0) return;
     const { blocks, bavail, bsize } = statfsSync(this.path);
     const unshared = sizeOf(files.filter(({ stats }) => stats.nlink === 1));
-    const bytesMax = Math.min(retainedBytesMax, blocks * bsize * shareOfVolumeMax);
+    const bytesMax = Math.min(this.#bytesMax, blocks * bsize * shareOfVolumeMax);
     let excess = Math.max(sizeOf(files) - bytesMax, unshared - (bavail * bsize + unshared) / 2);
     for (const [position, { path, stats }] of files.entries()) {
       if (excess <= 0 && files.length - position <= filesMax) break;

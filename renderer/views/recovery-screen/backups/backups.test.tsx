@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { PastOperations } from '#api/history/znode-versions.ts';
 import type { BackupView, RestorePlan } from '#api/recovery/backups.ts';
+import { sampleChange, sampleChanges } from '#renderer/store/testing/history-samples.ts';
 import { noon } from '#renderer/store/testing/samples.ts';
 import { ScriptedConsole } from '../../testing/scripted-console.tsx';
 
@@ -25,23 +25,7 @@ const backup = (minutesAgo: number, change: Partial<BackupView> = {}): BackupVie
   ...change,
 });
 const backups = [backup(30), backup(20, { follows: { index: 70, term: 2 } }), backup(5)];
-const deletion = { zxid: '8589934690', index: 90, atMs: noon - 9_000 };
-const pastChanges: PastOperations = {
-  acts: [
-    {
-      what: 'deleted',
-      path: '/config',
-      znodes: 6,
-      paths: ['/config/a'],
-      session: '8589934594',
-      sessions: 1,
-      first: deletion,
-      last: deletion,
-    },
-  ],
-  more: false,
-  since: '0',
-};
+const deletion = sampleChange({ kind: 'deleted', operation: 'delete', zxid: '8589934695' });
 const counts = { added: 6, changed: 0, removed: 0, unchanged: 0, kept: 0, skipped: 0 };
 const plan: RestorePlan = {
   id: 'p1',
@@ -54,7 +38,8 @@ beforeEach(() => {
   scripted.server.responses
     .set('backup.list', { backups, unreadable: [], cluster: 'c1', schedule: { everyMs: null, kept: 24 } })
     .set('work.list', [])
-    .set('moment.list', pastChanges)
+    .set('history.changes', sampleChanges(deletion))
+    .set('history.fate', { kind: 'deleted', change: deletion, restorePoint: '8589934689', znodes: 6 })
     .set('backup.plan', plan)
     .set('backup.restore', { ...plan, zxid: null, before: null, beforeZxid: null });
 });
@@ -94,7 +79,8 @@ describe('Backups screen', () => {
 
   it('restores a subtree to just before its deletion', async () => {
     await open('#/backups?path=/');
-    fireEvent.click(screen.getByRole('button', { name: /\/config 6 znodes deleted/ }));
+    fireEvent.click(await screen.findByRole('row', { name: /Deleted \/config/ }));
+    await scripted.advance(0);
     await scripted.advance(0);
     expect(location.hash).toBe('#/backups?path=%2Fconfig&before=8589934690');
     within(screen.getByRole('region', { name: '2. Preview the restore' })).getByText('6 added');

@@ -1,4 +1,5 @@
 /** Says why a path is missing, and offers to look at it or to restore it. */
+
 import type { TreeChange, ZnodeFate } from '#api/tree/tree-history.ts';
 import { escapeControls } from '#base/command-text.ts';
 import { hexId } from '#base/ids.ts';
@@ -12,9 +13,9 @@ import { useQuery } from '../../shared/commands/use-query.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
 import { FailureText } from '../../shared/text/failure-text.tsx';
 import { useFormats } from '../../shared/text/use-formats.ts';
+import { halfDayMs } from './moment.ts';
 import { RestoreButton } from './restore-button.tsx';
 
-const halfDayMs = 12 * 3_600_000;
 const vanished = { gap: 'fate.gap', restore: 'fate.restore', recovery: 'fate.recovery' } as const;
 
 export function FateText(props: {

@@ -4,6 +4,9 @@ import { selectQuery } from '#renderer/store/queries.ts';
 import { selectNow, selectPast } from '#renderer/store/selectors.ts';
 import type { AppState } from '#renderer/store/state.ts';
 
+/** A time that is further away needs its date. */
+export const halfDayMs = 12 * 3_600_000;
+
 export function locateInput(past: PastRoute | null) {
   const at =
     past === null || past.at === null

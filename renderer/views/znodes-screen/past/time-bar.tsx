@@ -16,13 +16,12 @@ import { useQuery } from '../../shared/commands/use-query.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
 import { FailureText } from '../../shared/text/failure-text.tsx';
 import { useFormats } from '../../shared/text/use-formats.ts';
-import { locateInput, selectPastTime } from './moment.ts';
+import { halfDayMs, locateInput, selectPastTime } from './moment.ts';
 import { TimeStrip } from './time-strip.tsx';
 import { useTimeTravel } from './use-time-travel.ts';
 
 const pollMs = 2_000;
 const spansMs = [60_000, 600_000, 3_600_000];
-const halfDayMs = 12 * 3_600_000;
 
 export function TimeBar() {
   const t = useTranslate();
@@ -82,13 +81,13 @@ export function TimeBar() {
         <MomentField endMs={overview?.toMs} onEnter={show} />
       </div>
       {stop !== null || failure !== null ? (
-        <p role="status" className="bg-surface px-3 pb-1.5 text-xs text-warn">
+        <div role="status" className="bg-surface px-3 pb-1.5 text-xs text-warn">
           {failure !== null ? (
             <FailureText failure={failure} />
           ) : (
             t(stop === 'first' ? 'past.noEarlier' : 'past.noLater', { path })
           )}
-        </p>
+        </div>
       ) : null}
       {past !== null && <PastBanner past={past} againstMs={againstMs} />}
     </section>

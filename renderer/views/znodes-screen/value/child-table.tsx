@@ -27,7 +27,7 @@ import { useAge } from '../../shared/text/use-age.ts';
 import { useFormats } from '../../shared/text/use-formats.ts';
 import { usePane } from '../panes/pane-context.tsx';
 import { usePanes } from '../panes/use-panes.ts';
-import { selectShownTime } from '../past/moment.ts';
+import { halfDayMs, selectShownTime } from '../past/moment.ts';
 
 /** The loaded range starts and ends at a multiple of this. */
 const stepRows = 20;
@@ -138,9 +138,12 @@ function useColumns(
   sessions: ReadonlyMap<string, SessionView>,
 ): readonly Column<ChildRow>[] {
   const t = useTranslate();
-  const { bytes, elapsed, dateTime } = useFormats();
+  const { bytes, elapsed, dateTime, time: timeOfDay } = useFormats();
   const nowMs = useSelect(selectShownTime);
+  const isPresent = useSelect(selectPast) === null;
   const ageOf = useAge();
+  // In the past, "5 s ago" could count from that moment or from now.
+  const pastTimeOf = (atMs: number) => (nowMs - atMs < halfDayMs ? timeOfDay : dateTime)(atMs);
   // The znodes that a server creates itself have the time 0.
   const time = (atMs: number | undefined, format: (atMs: number) => string) =>
     atMs ? (
@@ -210,7 +213,7 @@ function useColumns(
       label: t('children.changed'),
       track: '7rem',
       align: 'end',
-      cell: ({ stat }) => time(stat?.mtimeMs, ageOf),
+      cell: ({ stat }) => time(stat?.mtimeMs, isPresent ? ageOf : pastTimeOf),
     },
     {
       key: 'owner',

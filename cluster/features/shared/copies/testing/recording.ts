@@ -77,7 +77,7 @@ export function flatZnode(data: Uint8Array | null, acl: readonly Acl[], stat: St
 export const isServerLocal = (path: string): boolean =>
   path === configPath || path === '/zookeeper' || path.endsWith('/zookeeper_stats');
 
-export function flatten({ tree, toOriginalId }: ImportedTree): FlatTree {
+export function flatten({ tree, toOriginalId }: Pick<ImportedTree, 'tree' | 'toOriginalId'>): FlatTree {
   const flat: Record<string, FlatTree[string]> = {};
   tree.visitAll((znode) => {
     const { path, data, acl, owner } = znode;

@@ -37,7 +37,7 @@ async function momentAt(history: TreeHistory, timeMs: number): Promise<number> {
   let index = (guess && (await history.openUntil(guess, timeMs))) ?? (await history.newest());
   while ((index.firstTimeMs ?? Number.POSITIVE_INFINITY) > timeMs) {
     const earlier = await history.changesBefore(index);
-    if (earlier === null && index.firstTimeMs === null) break;
+    if (earlier === null && index.firstTimeMs === null && history.writtenAtMs(index) <= timeMs) break;
     if (earlier === null) throw new Refusal(errors.beforeStart({ zxid: hex(index.first) }));
     index = earlier;
   }

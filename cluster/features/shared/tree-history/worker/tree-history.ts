@@ -116,6 +116,11 @@ export class TreeHistory {
     }
   }
 
+  /** The only time that is known of a piece without transactions. */
+  writtenAtMs({ first }: Pick<Summary, 'first'>): number {
+    return this.#pieceAt(first)?.writtenAtMs ?? 0;
+  }
+
   /** Null if the later piece continues the earlier one. */
   markBetween(earlier: Omit<Summary, 'to'>, later: Omit<Summary, 'to'>): HistoryMark | null {
     if (earlier.last >= later.first) return null;
@@ -123,14 +128,13 @@ export class TreeHistory {
       ({ afterZxid }) => afterZxid >= earlier.first && afterZxid < later.first,
     );
     const isKnown = replacement !== undefined && replacement.afterZxid <= earlier.last;
-    const fromMs =
-      Math.max(isKnown ? replacement.atMs : 0, earlier.lastTimeMs ?? 0) || (later.firstTimeMs ?? 0);
+    const fromMs = Math.max(isKnown ? replacement.atMs : 0, earlier.lastTimeMs ?? this.writtenAtMs(earlier));
     return {
       kind: replacement?.kind ?? 'gap',
       after: String(earlier.last),
       zxid: String(later.first),
       fromMs,
-      toMs: Math.max(fromMs, later.firstTimeMs ?? replacement?.atMs ?? fromMs),
+      toMs: Math.max(fromMs, later.firstTimeMs ?? this.writtenAtMs(later)),
     };
   }
 

@@ -31,12 +31,20 @@ export function zooKeeperReplay(
   if (last < fuzzyEnd || imported.missingAcls.size > 0) return null;
   const first = Math.max(last, snapshot.named);
   last = first;
+  let isWrong = false;
   /** A digest costs a pass over the tree. A log that continues a confirmed tree within an epoch needs none. */
-  let confirmed: number | null = null;
+  let isChecked = false;
+  const check = () => {
+    const digest = replay.checkDigest();
+    isChecked = digest === 'matches';
+    isWrong ||= digest === 'differs';
+  };
   function* applyAll(to: number): Generator<Transaction, void> {
     for (const txn of read(last + 1, to)) {
       replay.apply(txn);
       const { zxid, timeMs, session, change } = txn;
+      // The end of an epoch can be missing or uncommitted. A later digest does not show that if a write has replaced it.
+      if (epochOf(zxid) !== epochOf(last)) check();
       last = zxid;
       yield { zxid, index: zxid, timeMs, session, operation: change.kind, origin: 0 };
     }
@@ -48,12 +56,8 @@ export function zooKeeperReplay(
     toOriginalId: imported.toOriginalId,
     advance: async (to) => applyAll(to),
     isConfirmed() {
-      const isChecked = confirmed !== null && epochOf(confirmed) === epochOf(last);
-      const digest = isChecked ? 'absent' : replay.checkDigest();
-      if (digest === 'matches') confirmed = last;
-      return (
-        digest === 'matches' || (digest === 'absent' && replay.mismatches + replay.inapplicable.size === 0)
-      );
+      if (!isChecked) check();
+      return !isWrong && replay.mismatches === 0 && (isChecked || replay.inapplicable.size === 0);
     },
     refresh() {
       if (imported.tree.hasQuotas) recountAllUsage(imported.tree);

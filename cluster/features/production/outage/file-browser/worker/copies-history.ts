@@ -29,8 +29,8 @@ export function copiesHistory({ main, tree, target }: Comparison): TreeHistory {
       key: String(zxid),
       zxid,
       writtenAtMs: snapshot?.lastTimeMs ?? 0,
-      readers: (snapshot === null ? [null] : usable.filter(({ last }) => last === zxid)).map(
-        (base) => () => replayFrom(base, main),
+      readers: (snapshot === null ? [null] : usable.filter(({ last }) => last === zxid)).flatMap((base) =>
+        [true, false].map((triesDigests) => () => replayFrom(base, main, { triesDigests })),
       ),
     })),
     last: target,
@@ -39,14 +39,19 @@ export function copiesHistory({ main, tree, target }: Comparison): TreeHistory {
   return history;
 }
 
-async function replayFrom(base: Base, history: History) {
+/** Without `triesDigests`, it ends before the first epoch whose predecessor may be incomplete. */
+async function replayFrom(
+  base: Base,
+  history: History,
+  { triesDigests }: { readonly triesDigests: boolean },
+) {
   const imported = base === null ? emptyTree() : await loadSnapshot(base, () => undefined);
   const { start = 0, last: fuzzyEnd = 0 } = base ?? {};
   const snapshot = { imported, named: Math.min(base?.zxid ?? 0, fuzzyEnd), start, fuzzyEnd };
   return zooKeeperReplay(snapshot, function* (from, to): Generator<Txn, void> {
     const [gap] = gapsAfter(base, history, to);
     // Unless the files show where an epoch has ended, transactions may be missing before the next one.
-    const doubtful = history.known.find(
+    const doubtful = history.known.filter(
       (epoch) =>
         epoch.from > Math.max(fuzzyEnd, coveredBy(base, history)) + 1 &&
         epochOf(epoch.from) > 1 &&
@@ -54,8 +59,8 @@ async function replayFrom(base: Base, history: History) {
     );
     for (const { scanner } of readRuns(history.runs, { from, to: Math.min(to, (gap?.from ?? to + 1) - 1) })) {
       const txn = scanner.txn();
-      // A digest confirms the result afterwards.
-      if (txn.zxid === doubtful?.from && txn.digest === null) return;
+      const canBeChecked = triesDigests && txn.digest !== null;
+      if (!canBeChecked && doubtful.some(({ from }) => from === txn.zxid)) return;
       yield txn;
     }
   });
