@@ -71,6 +71,28 @@ export const scenes = {
     },
   },
   znodes: { hash: '#/znodes/app/config' },
+  'znodes-past': {
+    hash: '#/znodes?at=now',
+    prepare: async (page, muster) => {
+      const values = {
+        '': '',
+        '/database': 'db-2:5432',
+        '/limits': '{"ordersPerMinute":600}',
+        '/search': 'on',
+      };
+      for (const [path, value] of Object.entries(values))
+        await muster('create', `/app/settings${path}`, value);
+      await page.waitForTimeout(5_000);
+      await muster('set', '/app/name', 'orders-2');
+      await muster('rm', '/app/settings', '--recursive', '--yes');
+      await page.waitForTimeout(5_000);
+      await page.evaluate("location.hash = '#/znodes/app/settings?at=now'");
+      await page.getByRole('button', { name: /Show it as it was|查看删除前的状态/ }).click();
+      await page.getByRole('treeitem', { name: /^settings/ }).click();
+      await page.keyboard.press('ArrowRight');
+      await page.waitForTimeout(1_000);
+    },
+  },
   znodePanes: {
     hash: '#/znodes/app/workers/a?beside=%2Fapp%2Fworkers%2Fb',
     prepare: async (page) => {
@@ -175,7 +197,11 @@ export const scenes = {
   restore: {
     hash: '#/backups?path=/',
     prepare: async (page) => {
-      await page.getByRole('button', { name: /\/old/ }).click();
+      await page
+        .getByRole('row', { name: /\/old / })
+        .getByRole('cell')
+        .first()
+        .click();
       await page.getByRole('tree').waitFor();
     },
   },

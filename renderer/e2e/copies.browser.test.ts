@@ -1,7 +1,9 @@
 /** Opens the data directories of a diverged and damaged ZooKeeper ensemble, browses them and saves a recovered one. */
+
 import { readdirSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { hexId } from '#base/ids.ts';
 import { readInstances } from '#control/console-server/instance-file.ts';
 import { filesNamed } from '#features/shared/copies/testing/damage-copies.ts';
 import { flatten, storedRecording, writeServers } from '#features/shared/copies/testing/recording.ts';
@@ -56,9 +58,10 @@ describe.skipIf(!hasChromium)('a console for data directories', () => {
     await page.getByText('Only in history B').waitFor();
     await goTo(page, `#/log?index=${tree['/shared']?.mzxid}`);
     await page.getByRole('columnheader', { name: /zk2/ }).waitFor();
-    await button('Show the znodes before this').click();
+    await page.getByRole('link', { name: 'Tree before' }).click();
     await page.getByText('end of fourth').waitFor();
     await page.getByRole('treeitem', { name: /fourth-closed/ }).waitFor();
+    await button('Back to now').click();
   });
 
   it('lists a monitored cluster once in every console', async () => {
@@ -77,6 +80,9 @@ describe.skipIf(!hasChromium)('a console for data directories', () => {
 
   it('saves the recovered directory with one action, and closes', async () => {
     await goTo(page, '#/overview');
+    await page.getByLabel('Stop before').fill(hexId(tree['/shared']?.mzxid ?? ''));
+    await button('Apply').click();
+    await page.getByText('Left out as requested').first().waitFor();
     await page.getByLabel('Stop before').fill('');
     await button('Apply').click();
     await page.getByText('Left out as requested').waitFor({ state: 'detached' });

@@ -41,13 +41,11 @@ describe.skipIf(!hasChromium)('point-in-time restore', () => {
     await page.getByRole('button', { name: 'Point-in-time restore' }).click();
     await page.getByRole('textbox', { name: 'Subtree' }).fill('/config');
     await page.getByRole('textbox', { name: 'Subtree' }).press('Enter');
-    // The deletions may be listed as separate changes. Select the oldest, which is listed last.
+    // The restore point is before the first of the four deletions.
     await page
-      .getByRole('button', { name: /\/config.* deleted/ })
-      .last()
+      .getByRole('row', { name: /Deleted \/config / })
+      .getByText('Deleted')
       .click();
-    await page.getByRole('textbox', { name: 'Path to restore' }).fill('/config');
-    await page.getByRole('textbox', { name: 'Path to restore' }).press('Enter');
     await page.getByRole('region', { name: '2. Preview the restore' }).getByText('4 added').waitFor();
     await page.getByRole('treeitem', { name: /limits/ }).click();
     await page.getByRole('region', { name: limits }).getByText('{"revision":8}').waitFor();

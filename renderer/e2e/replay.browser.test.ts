@@ -93,5 +93,7 @@ describe.skipIf(!hasChromium)('replay', () => {
     await eventButton(/Member \d (was killed|crashed)/).press('Enter');
     await member('\\d: Crashed').waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
+    await page.getByTitle('Show the tree at this moment').first().click();
+    await page.getByRole('treeitem', { name: /^shop/ }).waitFor();
   });
 });

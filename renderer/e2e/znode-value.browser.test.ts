@@ -80,8 +80,8 @@ describe.skipIf(!hasChromium)('the znode editor', () => {
   it('has no accessibility violations in any view', async () => {
     await live.muster('create', '/open', '{"a":1}');
     await goTo(page, '#/znodes/open');
-    for (const name of ['Data', 'ACL', 'Changes', 'Live']) {
-      await tab(name).or(page.getByRole('radio', { name })).click();
+    for (const name of ['Data', 'ACL', 'Changes']) {
+      await tab(name).click();
       await untilLoaded(page);
       for (const colorScheme of ['dark', 'light'] as const) {
         await page.emulateMedia({ colorScheme });

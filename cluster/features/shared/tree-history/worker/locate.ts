@@ -9,7 +9,7 @@ import {
 } from '#api/tree/tree-history.ts';
 import { hex, hexId } from '#base/ids.ts';
 import { Refusal } from '#control/jobs/unusable-file.ts';
-import { treeHistoryErrors as errors } from '#i18n/messages/tree-history.en.ts';
+import { treeHistoryErrors } from '#i18n/messages/tree-history.en.ts';
 import type { ChangeIndex } from './change-index.ts';
 import type { Summary, TreeHistory } from './tree-history.ts';
 
@@ -38,7 +38,7 @@ async function momentAt(history: TreeHistory, timeMs: number): Promise<number> {
   while ((index.firstTimeMs ?? Number.POSITIVE_INFINITY) > timeMs) {
     const earlier = await history.changesBefore(index);
     if (earlier === null && index.firstTimeMs === null && history.writtenAtMs(index) <= timeMs) break;
-    if (earlier === null) throw new Refusal(errors.beforeStart({ zxid: hex(index.first) }));
+    if (earlier === null) throw new Refusal(treeHistoryErrors.beforeStart({ zxid: hex(index.first) }));
     index = earlier;
   }
   while ((index.lastTimeMs ?? 0) <= timeMs) {
@@ -64,7 +64,7 @@ function momentWithin(index: ChangeIndex, timeMs: number): number {
 
 /** Returns the moment before the mark. */
 function requireKnown({ after, zxid, fromMs }: HistoryMark, timeMs: number): number {
-  if (timeMs > fromMs) throw new Refusal(errors.inGap({ after: hexId(after), zxid: hexId(zxid) }));
+  if (timeMs > fromMs) throw new Refusal(treeHistoryErrors.inGap({ after: hexId(after), zxid: hexId(zxid) }));
   return Number(after);
 }
 

@@ -8,7 +8,7 @@ import { MalformedInput } from '#base/bytes.ts';
 import { hex } from '#base/ids.ts';
 import { isSystemError } from '#control/jobs/file-errors.ts';
 import { Refusal, UnusableFile } from '#control/jobs/unusable-file.ts';
-import { treeHistoryErrors as errors } from '#i18n/messages/tree-history.en.ts';
+import { treeHistoryErrors } from '#i18n/messages/tree-history.en.ts';
 import type { ChangeIndex } from './change-index.ts';
 import { type Goal, OpenPiece, type PastTree } from './open-piece.ts';
 import type { Base, HistoryFiles } from './replay.ts';
@@ -97,7 +97,7 @@ export class TreeHistory {
   /** Throws `Refusal` if no piece can be read. */
   async newest(): Promise<ChangeIndex> {
     const index = await this.changesAt(Number.POSITIVE_INFINITY);
-    if (index === null) throw new Refusal(errors.empty());
+    if (index === null) throw new Refusal(treeHistoryErrors.empty());
     return index;
   }
 
@@ -168,11 +168,14 @@ export class TreeHistory {
     const recovery = marks.find(
       ({ kind, after, zxid }) => kind === 'recovery' && moment > Number(after) && moment < Number(zxid) - 1,
     );
-    const gap = (after: number, zxid: number) => errors.inGap({ after: hex(after), zxid: hex(zxid) });
-    if (moment < first) throw new Refusal(errors.beforeStart({ zxid: hex(first) }));
+    const gap = (after: number, zxid: number) =>
+      treeHistoryErrors.inGap({ after: hex(after), zxid: hex(zxid) });
+    if (moment < first) throw new Refusal(treeHistoryErrors.beforeStart({ zxid: hex(first) }));
     if (recovery !== undefined) throw new Refusal(gap(Number(recovery.after), Number(recovery.zxid)));
     if (moment > last)
-      throw new Refusal(next === undefined ? errors.afterEnd({ zxid: hex(last) }) : gap(last, next));
+      throw new Refusal(
+        next === undefined ? treeHistoryErrors.afterEnd({ zxid: hex(last) }) : gap(last, next),
+      );
   }
 
   #pieceAt(moment: number): Piece | undefined {
@@ -205,8 +208,8 @@ export class TreeHistory {
     for (;;) {
       const piece = this.#pieceAt(moment);
       const oldest = this.pieces[0];
-      if (oldest === undefined) throw new Refusal(errors.empty());
-      if (piece === undefined) throw new Refusal(errors.beforeStart({ zxid: hex(oldest.from) }));
+      if (oldest === undefined) throw new Refusal(treeHistoryErrors.empty());
+      if (piece === undefined) throw new Refusal(treeHistoryErrors.beforeStart({ zxid: hex(oldest.from) }));
       const open = await this.#open(piece, { goal: { moment }, used });
       if (open !== null && this.#pieceAt(moment)?.key === piece.key) return open;
     }
