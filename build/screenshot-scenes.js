@@ -84,7 +84,12 @@ export const scenes = {
         await muster('create', `/app/settings${path}`, value);
       await page.waitForTimeout(5_000);
       await muster('set', '/app/name', 'orders-2');
-      await muster('rm', '/app/settings', '--recursive', '--yes');
+      await muster(
+        'rm',
+        ...Object.keys(values)
+          .map((path) => `/app/settings${path}`)
+          .reverse(),
+      );
       await page.waitForTimeout(5_000);
       await page.evaluate("location.hash = '#/znodes/app/settings?at=now'");
       await page.getByRole('button', { name: /Show it as it was|查看删除前的状态/ }).click();
@@ -198,7 +203,7 @@ export const scenes = {
     hash: '#/backups?path=/',
     prepare: async (page) => {
       await page
-        .getByRole('row', { name: /\/old / })
+        .getByRole('row', { name: /\/old\/api / })
         .getByRole('cell')
         .first()
         .click();

@@ -85,7 +85,7 @@ async function expectMomentsInFiles(folder: string, moments: readonly Moment[]):
 }
 
 describe.for(engineNames)(`the history on %s, with seed ${seed}`, (engine) => {
-  const options = { timeout: 600_000, tags: engine === 'paxos' ? ['exhaustive'] : [] };
+  const options = { timeout: 600_000, tags: engine === 'zookeeper' ? [] : ['exhaustive'] };
   it.skipIf(engine === 'zookeeper' && isZooKeeperMissing)(
     'has the tree of 100 moments',
     options,
