@@ -84,19 +84,6 @@ export async function readOverview(
   const lastMs = summaries.findLast(({ lastTimeMs }) => lastTimeMs !== null)?.lastTimeMs ?? null;
   const toMs = Math.max(nowMs ?? 0, lastMs ?? 0);
   const fromMs = Math.min(toMs - 1, Math.max(firstMs ?? toMs, toMs - (spanMs ?? toMs)));
-  const density = new Array<number>(densityBuckets).fill(0);
-  const bucketOf = (timeMs: number) =>
-    Math.max(
-      0,
-      Math.min(densityBuckets - 1, Math.floor(((timeMs - fromMs) / (toMs - fromMs)) * densityBuckets)),
-    );
-  for (const summary of summaries)
-    for (const [second, count] of summary.density) {
-      if ((second + 1) * 1_000 <= fromMs) continue;
-      const [first, last] = [bucketOf(second * 1_000), bucketOf(second * 1_000 + 999)];
-      for (let bucket = first; bucket <= last; bucket += 1)
-        density[bucket] = (density[bucket] ?? 0) + count / (last - first + 1);
-    }
   const marks = summaries.flatMap((summary, position) => {
     const earlier = summaries[position - 1];
     return [(earlier && history.markBetween(earlier, summary)) ?? [], summary.marks].flat();
@@ -109,7 +96,25 @@ export async function readOverview(
     isComplete: first === 0,
     fromMs,
     toMs,
-    density: density.map(Math.ceil),
+    density: densityOf(summaries, { fromMs, toMs }),
     marks: marks.slice(-marksListedMax),
   };
+}
+
+/** The changes of a second are shared among the buckets that it overlaps. */
+function densityOf(
+  summaries: readonly Pick<Summary, 'density'>[],
+  { fromMs, toMs }: { readonly fromMs: number; readonly toMs: number },
+): number[] {
+  const density = new Array<number>(densityBuckets).fill(0);
+  const positionOf = (second: number) =>
+    Math.max(0, Math.min(1, (second * 1_000 - fromMs) / (toMs - fromMs))) * densityBuckets;
+  for (const [second, count] of summaries.flatMap((summary) => [...summary.density])) {
+    const [start, end] = [positionOf(second), positionOf(second + 1)];
+    for (let bucket = Math.floor(start); start < end && bucket < end; bucket += 1) {
+      const share = (Math.min(end, bucket + 1) - Math.max(start, bucket)) / (end - start);
+      density[bucket] = (density[bucket] ?? 0) + count * share;
+    }
+  }
+  return density.map(Math.ceil);
 }
