@@ -15,6 +15,12 @@ import type { Mark, Span } from './lane-model.ts';
 const scale = { fromMs: 0, toMs: 100_000, width: 1_000, rem: 16 };
 
 describe('spans', () => {
+  it('have a width without an end, also before the chart has been measured', () => {
+    const span: Span = { fromMs: 0, toMs: Number.POSITIVE_INFINITY, style: 'ok', label: 'Acknowledged' };
+    const widthIn = (width: number) => placeSpans({ ...scale, width }, [span], []).placed[0]?.width;
+    expect([0, 1_000].map(widthIn)).toEqual([0, 1_000]);
+  });
+
   const stopAt = (atMs: number): readonly Span[] => [
     { fromMs: 0, toMs: atMs, style: 'ok', label: 'Acknowledged' },
     {

@@ -140,7 +140,7 @@ export function placeSpans(scale: Scale, spans: readonly Span[], marks: readonly
     .filter(({ fromMs, toMs }) => toMs > scale.fromMs && fromMs < scale.toMs)
     .map((span) => {
       const left = Math.max(0, positionOf(scale, span.fromMs));
-      const width = Math.min(scale.width, positionOf(scale, span.toMs)) - left;
+      const width = positionOf(scale, Math.min(scale.toMs, span.toMs)) - left;
       return { span, left, width: Math.max(width, isInterruption(span) ? interruptionWidthMin : 0) };
     });
   const lines = marks.flatMap(({ atMs, kind }) =>

@@ -1,6 +1,6 @@
 /** The events of a failure in their order, and one line for each of the worst affected clients. */
 
-import { CircleCheck, Hourglass, RotateCw, TriangleAlert } from 'lucide-react';
+import { CircleCheck, History, Hourglass, RotateCw, TriangleAlert } from 'lucide-react';
 import type { Lanes, TimeRange } from '#api/history/timeline.ts';
 import { markKindOf } from '#api/timeline/describe-timeline.ts';
 import { markStyles } from '#api/timeline/lane-style.ts';
@@ -38,11 +38,7 @@ export function Story(props: { readonly lanes: Lanes; readonly period: TimeRange
         {events.map((event, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: several events can have the same time and text.
           <li key={index} className="contents">
-            <span className="text-right whitespace-nowrap text-ink-3">
-              <TimeLink atMs={event.atMs} fallback={offsetOf(event.atMs)}>
-                {offsetOf(event.atMs)}
-              </TimeLink>
-            </span>
+            <span className="text-right whitespace-nowrap text-ink-3">{offsetOf(event.atMs)}</span>
             <LaneIcon {...markStyles[markKindOf(event)]} />
             <span>
               {localize(event.text)}{' '}
@@ -52,7 +48,10 @@ export function Story(props: { readonly lanes: Lanes; readonly period: TimeRange
                     ? t('account.resumed')
                     : t('account.resumedLater', { duration: localize(durationText(event.resumedAfterMs)) })}
                 </b>
-              )}
+              )}{' '}
+              <TimeLink atMs={event.atMs}>
+                <History size="0.75rem" className="inline" aria-hidden />
+              </TimeLink>
             </span>
           </li>
         ))}

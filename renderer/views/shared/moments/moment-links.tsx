@@ -28,16 +28,15 @@ export function MomentLinks({ path, zxid }: { readonly path: string | null; read
   );
 }
 
-/** The tree at a time, of the run on a drill's report. Where there is no past, it shows `fallback`. */
+/** The tree at a time, of the run on a drill's report. It is absent where there is no past. */
 export function TimeLink(props: {
   readonly atMs: number;
   readonly path?: string;
   readonly children: ReactNode;
-  readonly fallback?: ReactNode;
 }) {
   const t = useTranslate();
   const route = useSelect((state) => state.route);
-  if (!useCan('past') || route.screen === 'diagnose') return props.fallback;
+  if (!useCan('past') || route.screen === 'diagnose') return null;
   const run = route.screen === 'drills' && 'run' in route ? route.run : null;
   const past = pastAtTime(props.atMs, run);
   return (
