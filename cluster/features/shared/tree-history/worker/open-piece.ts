@@ -5,7 +5,7 @@ import { isWithin, systemPath } from '#base/path.ts';
 import type { SessionIdMapper } from '#engine/store/snapshot-file/file-format.ts';
 import type { Tree } from '#engine/store/tree.ts';
 import { ChangeIndex } from './change-index.ts';
-import type { Pause, Replay, Transaction } from './replay.ts';
+import type { Goal, Pause, Replay, Transaction } from './replay.ts';
 import { UndoJournal } from './undo-journal.ts';
 
 /** It is valid until the history is asked for another moment. */
@@ -17,12 +17,6 @@ export interface PastTree {
   readonly toOriginalId?: SessionIdMapper;
 }
 
-/** How far a piece is needed: up to a moment, beyond a time, or with neither up to its end. */
-export interface Goal {
-  readonly moment?: number;
-  readonly timeMs?: number;
-}
-
 const transactionsPerTurn = 1_000;
 /** A piece ends early if its journal would take more memory. */
 const journalBytesMax = 1024 ** 3;
@@ -30,6 +24,8 @@ const journalBytesMax = 1024 ** 3;
 export class OpenPiece {
   readonly key: string;
   readonly index: ChangeIndex;
+  /** Its first transactions were skipped, so it has neither their moments nor their changes. */
+  readonly isPartial: boolean;
   /** The end up to which it has last been replayed. The files may end earlier. */
   to = -1;
   readonly #replay: Replay;
@@ -39,12 +35,23 @@ export class OpenPiece {
   #isUnused: boolean;
 
   /** Without `isReversible`, only its index can be used. */
-  constructor(key: string, replay: Replay, { isReversible }: { readonly isReversible: boolean }) {
+  constructor(
+    key: string,
+    replay: Replay,
+    { isReversible, isPartial }: Readonly<Record<'isReversible' | 'isPartial', boolean>>,
+  ) {
     this.key = key;
+    this.isPartial = isPartial;
     this.#replay = replay;
     this.#journal = new UndoJournal(replay.tree, { isReversible });
     this.index = new ChangeIndex(replay);
     this.#isUnused = replay.first === 0;
+  }
+
+  /** The goal is not among the skipped transactions. */
+  includes({ moment = -1, timeMs = -1 }: Goal): boolean {
+    const { first, firstTimeMs } = this.index;
+    return !this.isPartial || moment >= first || timeMs >= (firstTimeMs ?? Number.POSITIVE_INFINITY);
   }
 
   /** The piece has been replayed far enough for this goal. */
@@ -62,7 +69,7 @@ export class OpenPiece {
   ): Promise<boolean> {
     this.#journal.record();
     for (let count = 1; this.index.last < to && this.#journal.sizeBytes <= journalBytesMax; count += 1) {
-      if (this.#replay.canStopEarly && this.reaches(goal)) return true;
+      if (this.#replay.skipTowards && this.reaches(goal)) return true;
       this.#pending ??= { to, transactions: (await this.#replay.advance(to))[Symbol.iterator]() };
       const next = this.#pending.transactions.next();
       if (!next.done) this.#add(next.value);

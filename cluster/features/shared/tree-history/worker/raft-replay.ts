@@ -1,11 +1,13 @@
 /** Replays the log of the Raft and Paxos engines. It holds requests, so only a replay shows their effects. */
+
 import { ByteReader } from '#base/bytes.ts';
 import type { Entry } from '#base/entry.ts';
+import { zxidOf } from '#base/ids.ts';
 import { readMembershipRecord } from '#base/membership-codec.ts';
 import { applyEntry } from '#engine/store/apply-entry.ts';
 import { proposalTimeMs } from '#engine/store/command-codec.ts';
 import { digestOf, type StoreState } from '#engine/store/store-state.ts';
-import type { Replay, Transaction } from './replay.ts';
+import type { Goal, Replay, Transaction } from './replay.ts';
 import type { StatePoint } from './wal-reader.ts';
 
 export interface RaftLogs {
@@ -15,23 +17,57 @@ export interface RaftLogs {
   digestsAt(zxid: number): readonly string[];
 }
 
-export function raftReplay(state: StoreState, logs: RaftLogs): Replay {
+/** A skip ends this many entries before its goal, so that steps back from there are quick. */
+const entriesBeforeGoal = 5_000;
+const entriesPerTurn = 5_000;
+
+/** `known` are entries that follow the state, and have been read up to the zxid `to`. */
+export function raftReplay(
+  state: StoreState,
+  logs: RaftLogs,
+  known: { readonly to: number; readonly entries: readonly Entry[] } | null = null,
+): Replay {
+  let unread = known;
+  const read = async (to: number) => {
+    const { appliedIndex: index, term, zxid } = state;
+    const entries = unread?.to === to ? unread.entries : null;
+    unread = null;
+    return entries ?? logs.entriesAfter({ index, term, zxid }, to);
+  };
   return {
     first: state.zxid,
     firstIndex: state.appliedIndex,
     get tree() {
       return state.tree;
     },
-    canStopEarly: true,
-    async advance(to) {
-      const { appliedIndex: index, term, zxid } = state;
-      return applyAll(state, await logs.entriesAfter({ index, term, zxid }, to));
+    advance: async (to) => applyAll(state, await read(to)),
+    async skipTowards(goal, { to, pause }) {
+      const entries = await read(to);
+      const count = Math.max(0, countBefore(goal, entries, state) - entriesBeforeGoal);
+      for (const [position, entry] of entries.slice(0, count).entries()) {
+        applyEntry(state, entry);
+        if ((position + 1) % entriesPerTurn === 0) await pause();
+      }
+      return raftReplay(state, logs, { to, entries: entries.slice(count) });
     },
     isConfirmed() {
       const digests = logs.digestsAt(state.zxid);
       return digests.length === 0 || digests.includes(digestOf(state));
     },
   };
+}
+
+function countBefore(
+  { moment = Number.POSITIVE_INFINITY, timeMs = Number.POSITIVE_INFINITY }: Goal,
+  entries: readonly Entry[],
+  state: Pick<StoreState, 'zxid'>,
+): number {
+  let zxid: number = state.zxid;
+  const position = entries.findIndex(({ term, kind, payload }) => {
+    zxid = Math.max(zxidOf(term, 0), zxid + 1);
+    return zxid > moment || (kind === 'command' && proposalTimeMs(payload) > timeMs);
+  });
+  return position === -1 ? entries.length : position;
 }
 
 function* applyAll(state: StoreState, entries: readonly Entry[]): Generator<Transaction, void> {

@@ -17,6 +17,12 @@ export interface Transaction {
   readonly isRecovery?: boolean;
 }
 
+/** How far a piece is needed: up to a moment, beyond a time, or with neither as a whole. */
+export interface Goal {
+  readonly moment?: number;
+  readonly timeMs?: number;
+}
+
 export interface Replay {
   /** The zxid of the first state. It is above that of a fuzzy snapshot. */
   readonly first: number;
@@ -26,8 +32,11 @@ export interface Replay {
   readonly toOriginalId?: SessionIdMapper;
   /** Applies the committed transactions up to `to`, as far as the files have them, and yields each one afterwards. */
   advance(to: number): Promise<Iterable<Transaction>>;
-  /** Its logs alone show that a transaction is committed, so a state needs no confirmation by a later digest. */
-  readonly canStopEarly?: true;
+  /**
+   * Applies the transactions that are far before a goal, and returns the replay of the rest. Only a replay whose logs
+   * show what is committed has this. It can also stop at the goal, because it needs no later digest.
+   */
+  skipTowards?(goal: Goal, options: { readonly to: number; readonly pause: Pause }): Promise<Replay>;
   /** Whether the files show no other tree for the last transaction. */
   isConfirmed(): boolean;
   /** Recomputes what the servers keep outside their transactions. */

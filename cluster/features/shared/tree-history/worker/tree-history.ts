@@ -10,8 +10,8 @@ import { isSystemError } from '#control/jobs/file-errors.ts';
 import { Refusal, UnusableFile } from '#control/jobs/unusable-file.ts';
 import { treeHistoryErrors } from '#i18n/messages/tree-history.en.ts';
 import type { ChangeIndex } from './change-index.ts';
-import { type Goal, OpenPiece, type PastTree } from './open-piece.ts';
-import type { Base, HistoryFiles } from './replay.ts';
+import { OpenPiece, type PastTree } from './open-piece.ts';
+import type { Base, Goal, HistoryFiles } from './replay.ts';
 
 export interface Piece extends Base {
   /** Its moments according to the names of the files. The summary has those that the files really give. */
@@ -192,7 +192,7 @@ export class TreeHistory {
   #read(piece: Piece): Promise<unknown> {
     const { key } = piece;
     const isNewest = key === this.pieces.at(-1)?.key;
-    if (isNewest || this.#trees.some((it) => it.key === key))
+    if (isNewest || this.#trees.some((it) => it.key === key && !it.isPartial))
       return this.#exclusively(() => this.#open(piece, { goal: {}, used: [] }));
     const pause = () => nextTurn().then(() => this.#turn);
     const reading =
@@ -221,8 +221,9 @@ export class TreeHistory {
     { goal, used }: { readonly goal: Goal; readonly used: readonly OpenPiece[] },
   ): Promise<OpenPiece | null> {
     const { moment = Number.POSITIVE_INFINITY } = goal;
-    const [nearest] = this.#trees
-      .filter((it) => it.key === piece.key && !used.includes(it) && it.index.last <= piece.to)
+    const candidates = this.#trees.filter((it) => it.key === piece.key && !used.includes(it));
+    const [nearest] = candidates
+      .filter((it) => it.includes(goal) && it.index.last <= piece.to)
       .sort(
         (a, b) =>
           Number(b.reaches(goal)) - Number(a.reaches(goal)) || a.distanceTo(moment) - b.distanceTo(moment),
@@ -236,25 +237,43 @@ export class TreeHistory {
         nearest.reaches(goal) ||
         ((await unlessUnusable(() => nearest.extend(piece.to, options))) &&
           (nearest.reaches(goal) || nearest.index.last === piece.to)));
-    const open = isUsable ? nearest : await this.#replay(piece, options);
+    const open = isUsable
+      ? nearest
+      : await this.#replay(piece, { ...options, maySkip: candidates.length === 0 });
     if (open === null) return null;
     if (open.to === piece.to) this.#store(open);
     this.#trees = [...this.#trees, open];
     return open;
   }
 
-  /** If no reader gives a confirmed result, the piece consists of its first state alone. */
+  /**
+   * If no reader gives a confirmed result, the piece consists of its first state alone. A first visit skips to its goal.
+   * A second one records the whole piece, because more are then likely.
+   */
   async #replay(
     piece: Piece,
-    options: Parameters<OpenPiece['extend']>[1] & { readonly isReversible: boolean },
+    options: Parameters<OpenPiece['extend']>[1] & {
+      readonly isReversible: boolean;
+      readonly maySkip?: boolean;
+    },
   ): Promise<OpenPiece | null> {
+    const { goal, pause, maySkip = false } = options;
     for (const to of [piece.to, -1])
       for (const reader of piece.readers) {
-        const replay = await unlessUnusable(() => reader(options.pause));
-        const open = replay && new OpenPiece(piece.key, replay, options);
-        if (open === null || !(await unlessUnusable(() => open.extend(to, options)))) continue;
+        const open = await unlessUnusable(async () => {
+          const whole = await reader(pause);
+          if (whole === null) return null;
+          const isNeededWhole = !maySkip || to === -1 || (goal.moment ?? goal.timeMs) === undefined;
+          const replay = isNeededWhole ? whole : ((await whole.skipTowards?.(goal, { to, pause })) ?? whole);
+          const opened = new OpenPiece(piece.key, replay, {
+            ...options,
+            isPartial: replay.first > whole.first,
+          });
+          return (await opened.extend(to, options)) ? opened : null;
+        });
+        if (open === null) continue;
         if (to === -1) open.to = piece.to;
-        this.#starts.set(piece.key, open.index.first);
+        if (!open.isPartial) this.#starts.set(piece.key, open.index.first);
         if (open.to === piece.to) this.#store(open);
         return open;
       }
@@ -262,7 +281,8 @@ export class TreeHistory {
     return null;
   }
 
-  #store({ key, index, to }: OpenPiece): void {
+  #store({ key, index, to, isPartial }: OpenPiece): void {
+    if (isPartial) return;
     const { first, last, firstTimeMs, lastTimeMs, marks, density } = index;
     this.#summaries.set(key, { first, last, firstTimeMs, lastTimeMs, marks, density, to });
     this.#keep(key, index);

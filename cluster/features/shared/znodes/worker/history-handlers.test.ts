@@ -64,6 +64,31 @@ describe('the tree of a moment', () => {
     }
   });
 
+  it('is the same in a long piece, of which a first visit skips the start', async () => {
+    const { stored, log, session, now } = start();
+    log.write(session, create('/a'));
+    const moments = Array.from({ length: 12_000 }, (_, version) => {
+      log.write(session, setData('/a', String(version)));
+      return { zxid: now(), timeMs: log.nowMs };
+    });
+    await stored.save();
+    log.skip();
+    const read = await stored.save();
+    for (const position of [9_000, 8_000, 11_998, 10, 6_000]) {
+      const { zxid = '', timeMs = 0 } = moments[position] ?? {};
+      expect(await read['history.locate'](atTime(timeMs))).toEqual({
+        ok: true,
+        value: { zxid, atMs: timeMs },
+      });
+      expect(await read['history.znode']({ path: '/a', at: zxid })).toMatchObject({
+        value: { stat: { version: position + 1, mzxid: zxid } },
+      });
+      expect(await read['znode.history']({ path: '/a', count: 1 })).toMatchObject({
+        value: { more: 12_000 },
+      });
+    }
+  });
+
   it('is refused where the log is lost, and known on both sides', async () => {
     const { stored, log, session, now } = start();
     log.write(session, create('/a'));
