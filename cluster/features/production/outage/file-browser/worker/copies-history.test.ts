@@ -27,7 +27,9 @@ const treesOf = (servers: readonly Files[], zxids: readonly number[]) =>
     for (const zxid of zxids)
       trees.push(
         await history
-          .withTrees([zxid], ({ tree, toOriginalId = (id) => id }) => flatten({ tree, toOriginalId }))
+          .withTrees([zxid], ({ tree, toOriginalId }) =>
+            flatten({ tree, toOriginalId: (id) => BigInt(toOriginalId?.(id) ?? id) }),
+          )
           .catch((failure: unknown) => (failure instanceof Refusal ? null : Promise.reject(failure))),
       );
     return trees;
