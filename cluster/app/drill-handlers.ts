@@ -2,9 +2,9 @@
 
 import { ok } from '#base/result.ts';
 import type { Handlers } from '#control/console-server/handlers.ts';
-import type { ConsoleDrills } from '#control/console-server/ports.ts';
+import type { ConsoleDrills, FailureSource } from '#control/console-server/ports.ts';
 
-export function drillHandlers(drills: ConsoleDrills) {
+export function drillHandlers(drills: ConsoleDrills, source: FailureSource) {
   return {
     'drill.list': (input) => drills.list(input),
     'drill.show': (input) => drills.show(input),
@@ -20,6 +20,11 @@ export function drillHandlers(drills: ConsoleDrills) {
     'drill.check': (input) => drills.files.check(input),
     'drill.save': (input) => drills.files.save(input),
     'drill.delete': (input) => drills.files.remove(input),
+    'drill.draft': (input) => drills.authoring.draft(input, source),
+    'drill.saveFailure': (input) => drills.authoring.save(input, source),
+    'drill.import': (input) => drills.sharing.import(input),
+    'drill.players': () => drills.sharing.players(),
+    'drill.deletePlayer': (input) => drills.sharing.deletePlayer(input),
     'drill.campaigns': () => drills.campaigns.list(),
     'drill.beginCampaign': (input) => drills.campaigns.begin(input),
     'drill.deleteCampaign': (input) => drills.campaigns.remove(input),

@@ -21,7 +21,7 @@ export type InvokeCommand = <Name extends CommandName>(
   input: CommandInput<Name>,
 ) => Outcome<CommandOutput<Name>>;
 
-export function createCommandInvoker(services: InstanceServices): InvokeCommand {
+export function createCommandInvoker(services: Pick<InstanceServices, 'handlers'>): InvokeCommand {
   return (name, input) => handle(name, input, services);
 }
 
@@ -56,7 +56,7 @@ async function run<Name extends CommandName>(
 async function handle<Name extends CommandName>(
   name: Name,
   input: CommandInput<Name>,
-  { handlers }: InstanceServices,
+  { handlers }: Pick<InstanceServices, 'handlers'>,
 ): Outcome<CommandOutput<Name>> {
   return (
     handlers[name]?.(input) ??

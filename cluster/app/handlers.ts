@@ -25,8 +25,10 @@ import { sessionSource } from '#features/shared/znodes/applications/metadata-rea
 import { znodeHandlers } from '#features/shared/znodes/client/handlers.ts';
 import type { OwnedZnodes } from '#features/shared/znodes/client/znodes.ts';
 import { drillHandlers } from './drill-handlers.ts';
+import { createCommandInvoker, type InvokeCommand } from './execute.ts';
 import { exportHandlers } from './export-handlers.ts';
 import type { InstanceServices } from './feeds.ts';
+import { JournalRecorder } from './journal-recorder.ts';
 import type { Supervisor } from './supervisor.ts';
 
 export function createHandlers(
@@ -41,10 +43,11 @@ export function createHandlers(
   }: Omit<InstanceServices, 'handlers'> & { readonly znodes: OwnedZnodes },
 ): Omit<AllHandlers, `terminal.${string}`> {
   const { faults, changes, recovery, workload, backups, inspection } = supervisor;
-  const inspected = inspectionHandlers(inspection, znodes);
   const session = sessionOperations(znodes);
   const applications = new ApplicationFinder(sessionSource(znodes.runRequest));
-  return {
+  const journal = new JournalRecorder(supervisor);
+  const send: InvokeCommand = (name, input) => createCommandInvoker({ handlers })(name, input);
+  const handlers: Omit<AllHandlers, `terminal.${string}`> = {
     ...ensembleHandlers(visible),
     ...faultHandlers(faults),
     ...membershipHandlers(changes),
@@ -52,7 +55,7 @@ export function createHandlers(
     ...rehearsalHandlers(supervisor.rehearsal, supervisor.settings),
     ...workloadHandlers(workload),
     ...backupHandlers(backups),
-    ...inspected,
+    ...inspectionHandlers(inspection, znodes),
     ...requestHandlers(supervisor.accounts),
     ...treeHistoryHandlers(supervisor.history, {
       context: () => requestContext(supervisor.accounts.clients),
@@ -63,27 +66,11 @@ export function createHandlers(
     ...exportHandlers(supervisor, session),
     ...recordingHandlers(recorder, drills),
     ...accountHandlers(supervisor, drills),
-    ...drillHandlers(drills),
+    ...drillHandlers(drills, { send, journal }),
     ...connectionHandlers(connections, localInstances),
     ...supervisor.serverFiles.handlers,
     ...memberWriteHandlers(() => supervisor.view()),
-    'session.list': async (input) => {
-      const listed = await inspection.listSessions(input, znodes);
-      if (!listed.ok || supervisor.drill !== null) return listed;
-      const sessions = listed.value.sessions.map((it) => supervisor.accounts.clients.withClient(it));
-      return ok({ ...listed.value, sessions });
-    },
-    'session.show': async (input) => {
-      const shown = await inspected['session.show'](input);
-      if (!shown.ok || shown.value.session === null || supervisor.drill !== null) return shown;
-      return ok({ ...shown.value, session: supervisor.accounts.clients.withClient(shown.value.session) });
-    },
-    'log.search': async (input) => {
-      const found = await inspection.storage.searchLog(input);
-      return found.ok && supervisor.drill === null
-        ? ok(supervisor.accounts.clients.withClients(found.value))
-        : found;
-    },
+    ...namedClientHandlers(supervisor, znodes),
     'tree.applications': ({ path }) => applications.find(path),
     'recovery.next': async () => {
       const step = supervisor.diskExperiment.step ?? supervisor.nextStep.next();
@@ -104,6 +91,32 @@ export function createHandlers(
     'work.list': async () => ok(supervisor.jobs.list()),
     'work.end': async ({ id }) => supervisor.jobs.cancel(id),
   };
+  return Object.assign(handlers, journal.wrap(handlers));
+}
+
+/** Outside a drill, sessions and log entries have the names of their clients. */
+function namedClientHandlers(supervisor: Supervisor, znodes: OwnedZnodes) {
+  const { inspection } = supervisor;
+  const inspected = inspectionHandlers(inspection, znodes);
+  return {
+    'session.list': async (input) => {
+      const listed = await inspection.listSessions(input, znodes);
+      if (!listed.ok || supervisor.drill !== null) return listed;
+      const sessions = listed.value.sessions.map((it) => supervisor.accounts.clients.withClient(it));
+      return ok({ ...listed.value, sessions });
+    },
+    'session.show': async (input) => {
+      const shown = await inspected['session.show'](input);
+      if (!shown.ok || shown.value.session === null || supervisor.drill !== null) return shown;
+      return ok({ ...shown.value, session: supervisor.accounts.clients.withClient(shown.value.session) });
+    },
+    'log.search': async (input) => {
+      const found = await inspection.storage.searchLog(input);
+      return found.ok && supervisor.drill === null
+        ? ok(supervisor.accounts.clients.withClients(found.value))
+        : found;
+    },
+  } satisfies Handlers;
 }
 
 export function ensembleHandlers(supervisor: ConsoleSupervisor) {

@@ -2,7 +2,9 @@
  * The schema of built-in and custom drill files. The terms probe, tolerance, method and rollbacks follow
  * Chaos Toolkit. Targets, arguments and texts may contain `$name` variables (see `variables.ts`).
  */
+
 import { z } from 'zod';
+import { applicationCommand } from '#api/drills/drill-authoring.ts';
 import { localText, symptom, unsafeKind } from '#api/drills/drills.ts';
 import { incidentCause } from '#api/drills/incident-causes.ts';
 import { engineName } from '#api/engine/engine-schemas.ts';
@@ -156,6 +158,23 @@ const walkthroughStep = z.strictObject({
     ),
 });
 
+const application = z.strictObject({
+  command: applicationCommand.describe(
+    'A shell command, with the placeholders of `muster test`, such as `{connect}`.',
+  ),
+  instances: z.number().int().min(1).max(8).default(1).describe('The number of processes to start.'),
+  readyLine: z
+    .string()
+    .min(1)
+    .max(200)
+    .optional()
+    .describe('The start has ended when the output contains this text.'),
+  restart: z
+    .boolean()
+    .default(false)
+    .describe('Starts a process again after it has ended, like a service manager.'),
+});
+
 const commonFields = z.strictObject({
   format: z
     .literal(2)
@@ -203,6 +222,14 @@ const commonFields = z.strictObject({
   workload: workloadRequest
     .prefault({})
     .describe('The client workload that measures availability and data loss.'),
+  tree: z
+    .array(z.string())
+    .max(100)
+    .default([])
+    .describe('The texts of exports. Each is imported at its own path before any client starts.'),
+  application: application
+    .optional()
+    .describe('Your application. It runs on the computer of the player, who must first approve its command.'),
   roles: z
     .record(roleName, z.enum(['leader', 'follower', 'any']))
     .default({})

@@ -141,7 +141,7 @@ describe('probes', () => {
     expect(inEnglish(evaluate(same))).toEqual({ holds: false, found: 'no value (read failed)' });
     const read = observationWith({
       znodes: new Map([['/config', null]]),
-      subtrees: new Map([['/config', { now: 'a', before: 'a' }]]),
+      subtrees: new Map([['/config', 'same']]),
     });
     expect([evaluate(gone, read).holds, evaluate(same, read).holds]).toEqual([true, true]);
   });

@@ -42,11 +42,8 @@ export interface Observation {
   readonly backups: readonly BackupView[];
   /** Values by path, read after `sync`. Null if the znode does not exist; absent if the read failed. */
   readonly znodes: ReadonlyMap<string, string | null>;
-  /**
-   * Subtree digests by path. `before` equals `now` until the injection. Null if the subtree does not exist;
-   * absent if the read failed.
-   */
-  readonly subtrees: ReadonlyMap<string, { readonly now: string | null; readonly before: string | null }>;
+  /** Each subtree compared with its state before the injection; absent if the read failed. */
+  readonly subtrees: ReadonlyMap<string, 'same' | 'changed' | 'deleted'>;
 }
 
 export interface EnsembleSample {

@@ -94,12 +94,15 @@ function chooseIncident(drill: Drill, choose: Choose): Drill {
   );
 }
 
-function withValues({ variation, ...drill }: Drill, values: Values): Drill {
+function withValues({ variation, tree, application, ...drill }: Drill, values: Values): Drill {
   // A file without a variation may use `size` as the name of a role.
   const all = variation === undefined ? values : new Map([...values, ['size', drill.ensemble.size]]);
   const resolved = substitute(drill, all) as Drill;
   return {
     ...resolved,
+    // These are the user's text, and the player approves the command exactly as it is written.
+    tree,
+    ...(application && { application }),
     // These are shown before the seed is known, so validation rejects a value in them.
     title: drill.title,
     briefing: drill.briefing,

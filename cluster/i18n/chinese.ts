@@ -66,6 +66,7 @@ import { report } from './messages/report.zh.ts';
 import { requests } from './messages/requests.zh.ts';
 import { restart } from './messages/restart.zh.ts';
 import { runner } from './messages/runner.zh.ts';
+import { savedDrill } from './messages/saved-drill.zh.ts';
 import { security } from './messages/security.zh.ts';
 import { server } from './messages/server.zh.ts';
 import { serverFiles } from './messages/server-files.zh.ts';
@@ -174,6 +175,7 @@ const areas: Record<string, Record<string, Template | ErrorTexts>> = {
   store,
   subtreeWarning,
   treeFile,
+  savedDrill,
   treeHistory,
   kerberos,
   supervisor,

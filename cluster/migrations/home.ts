@@ -4,6 +4,7 @@ import type { StoredKind } from './migrate.ts';
 import { withPresentNames } from './stored-names.ts';
 
 export const windowKind: StoredKind = { migrations: [] };
+export const playerResultsKind: StoredKind = { migrations: [] };
 export const engineChoiceKind: StoredKind = { migrations: [] };
 export const backupIndexKind: StoredKind = { migrations: [] };
 export const observationKind: StoredKind = { migrations: [withPresentNames] };

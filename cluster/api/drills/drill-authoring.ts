@@ -4,8 +4,15 @@ import { apiMessages } from '#i18n/messages/api.en.ts';
 import { withMessage } from '../validation.ts';
 import { localText } from './drills.ts';
 
-/** In characters. */
-export const drillLengthMax = 256 * 1024;
+/** In characters. A file of this length fits into one message. */
+export const drillLengthMax = 600_000;
+
+/** The player must see all that will run, so it is one line without invisible characters. */
+export const applicationCommand = z
+  .string()
+  .min(1)
+  .max(2_000)
+  .regex(/^(?! )(?!.* {9})(?:[^\p{C}\p{Z}]| )*$/u, withMessage(apiMessages.invalidApplicationCommand));
 
 export const drillFileName = z
   .string()
@@ -46,7 +53,7 @@ export const drillAuthoringCommands = {
     description: 'Returns the text of a drill file or of a listed drill.',
     access: 'read',
     input: z.union([z.object({ file: drillFileName }), z.object({ drill: z.string().max(100) })]),
-    output: z.object({ text: z.string() }),
+    output: z.object({ text: z.string(), version: z.string() }),
   },
   'drill.check': {
     description: 'Validates a drill’s text, ignoring the current content of `file`.',
@@ -58,8 +65,14 @@ export const drillAuthoringCommands = {
     description: 'Saves a drill file, valid or not. An existing file requires `replace`.',
     access: 'write',
     drill: { isScored: false },
-    input: z.object({ file: drillFileName, text, replace: z.boolean() }),
-    output: z.object({ problems: z.array(drillProblem) }),
+    /** With the `version` from `drill.source`, a file that has changed since is not replaced. */
+    input: z.object({
+      file: drillFileName,
+      text,
+      replace: z.boolean(),
+      version: z.string().max(100).optional(),
+    }),
+    output: z.object({ problems: z.array(drillProblem), version: z.string(), id: z.string().nullable() }),
   },
   'drill.delete': {
     description: 'Deletes a drill file.',

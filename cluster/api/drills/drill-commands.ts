@@ -1,4 +1,5 @@
 /** API commands for drills. */
+
 import { z } from 'zod';
 import { engineName } from '../engine/engine-schemas.ts';
 import { ensembleView } from '../ensemble/ensemble.ts';
@@ -6,6 +7,7 @@ import { incidentId } from '../outage/incidents.ts';
 import { drillAuthoringCommands } from './drill-authoring.ts';
 import { campaignCommands } from './drill-campaigns.ts';
 import { drillReport, pastRun } from './drill-report.ts';
+import { drillSharingCommands, playerName } from './drill-sharing.ts';
 import {
   decisionMade,
   diagnosis,
@@ -17,6 +19,7 @@ import {
   successCondition,
 } from './drills.ts';
 import { incidentCause } from './incident-causes.ts';
+import { savedDrillCommands } from './saved-drills.ts';
 
 export const drillBriefing = z.object({
   summary: drillSummary,
@@ -32,6 +35,8 @@ export const drillBriefing = z.object({
   /** The names of the scripts of other accepted solutions. */
   acceptedWays: z.array(z.string()).optional(),
   hasAutopilot: z.boolean(),
+  /** The shell command of the drill's application, which `drill.start` needs as `approvedCommand`. */
+  command: z.string().optional(),
   /** The faults and solutions; null unless requested. */
   spoilers: z
     .object({
@@ -59,6 +64,8 @@ const drillRequest = z.object({
   autopilot: z.boolean().default(false),
   /** A tutorial then injects its fault only after `drill.begin`. */
   waitsForBegin: z.boolean().optional(),
+  /** The exact text that the player has seen and approved. */
+  approvedCommand: z.string().max(2_000).optional(),
   /** Null picks a random seed. */
   seed: z.string().max(100).nullable().default(null),
   /** How long the success criteria must hold; null uses the drill's value. */
@@ -186,9 +193,10 @@ export const drillCommands = {
     ...noInputOrOutput,
   },
   'drill.history': {
-    description: 'Lists past runs of one drill or of all, newest first.',
+    description:
+      'Lists past runs of one drill or of all, newest first. With `player`, they are imported results.',
     access: 'read',
-    input: z.object({ drill: z.string().max(100).nullable().default(null) }),
+    input: z.object({ drill: z.string().max(100).nullable().default(null), player: playerName.optional() }),
     output: z.array(pastRun),
   },
   'drill.report': {
@@ -232,5 +240,7 @@ export const drillCommands = {
     }),
   },
   ...drillAuthoringCommands,
+  ...savedDrillCommands,
+  ...drillSharingCommands,
   ...campaignCommands,
 } as const;

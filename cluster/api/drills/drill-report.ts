@@ -283,6 +283,8 @@ export const drillReport = z.object({
   skippedPrecautions: z.array(skippedPrecaution),
   /** Absent if the end state was not checked, as in an aborted run. */
   endState: endState.optional(),
+  /** Whether the drill's own application has recovered. It does not change the score. */
+  application: z.object({ answer: z.enum(['yes', 'no', 'unknown']), reasons: z.array(localText) }).optional(),
   /** The remark in the user reports, if it pointed to the cause. */
   relevantRemark: localText.optional(),
   /** Blast radius: working members that the operator disrupted but the reference solution does not. */

@@ -17,7 +17,7 @@ export const storedDraft = z.object({
   ]),
 });
 export type StoredDraft = z.infer<typeof storedDraft>;
-/** The name of a drill file and its edited text. */
-export const storedFileDraft = z.tuple([z.string(), z.string()]);
+/** The name of a file, its edited text and the version that was edited. */
+export const storedFileDraft = z.tuple([z.string(), z.string(), z.string().optional()]);
 
 export type DraftSchema<Item> = z.ZodType<Item>;

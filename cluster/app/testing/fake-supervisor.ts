@@ -160,6 +160,8 @@ export const noDrills: ConsoleDrills = {
   recordings: { show: noDrill, read: noDrill, failures: async () => [], treeOf: () => null },
   files: { list: noDrill, source: noDrill, check: noDrill, save: noDrill, remove: noDrill },
   campaigns: { list: noDrill, begin: noDrill, remove: noDrill },
+  sharing: { import: noDrill, players: noDrill, deletePlayer: noDrill },
+  authoring: { draft: noDrill, save: noDrill },
   close: async () => undefined,
 };
 

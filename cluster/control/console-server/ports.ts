@@ -9,6 +9,7 @@ import type { ApiError, Outcome } from '#api/errors.ts';
 import type { RecordedFailure } from '#api/history/accounts.ts';
 import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { LogPage } from '#api/history/log.ts';
+import type { OperatorJournal } from '#api/history/operator-journal.ts';
 import type { UploadedFile, UploadTarget } from '#api/outage/diagnosis-upload.ts';
 import type { OutageDiagnosis } from '#api/outage/outage-diagnosis.ts';
 import type { ExportOutcome } from '#api/recovery/backups.ts';
@@ -139,6 +140,8 @@ export interface ConsoleDrills {
   readonly recordings: DrillRecordings;
   readonly files: DrillFiles;
   readonly campaigns: DrillCampaigns;
+  readonly sharing: DrillSharing;
+  readonly authoring: DrillAuthoring;
   /** Aborts the current run and waits until it has stopped. */
   close(): Promise<void>;
 }
@@ -170,6 +173,23 @@ interface DrillCampaigns {
   list(): CommandResult<'drill.campaigns'>;
   begin(input: CommandInput<'drill.beginCampaign'>): CommandResult<'drill.beginCampaign'>;
   remove(input: CommandInput<'drill.deleteCampaign'>): CommandResult<'drill.deleteCampaign'>;
+}
+
+interface DrillSharing {
+  import(input: CommandInput<'drill.import'>): CommandResult<'drill.import'>;
+  players(): CommandResult<'drill.players'>;
+  deletePlayer(input: CommandInput<'drill.deletePlayer'>): CommandResult<'drill.deletePlayer'>;
+}
+
+interface DrillAuthoring {
+  draft(input: CommandInput<'drill.draft'>, source: FailureSource): CommandResult<'drill.draft'>;
+  save(input: CommandInput<'drill.saveFailure'>, source: FailureSource): CommandResult<'drill.saveFailure'>;
+}
+
+/** The local ensemble whose failure becomes a drill. */
+export interface FailureSource {
+  send<Name extends CommandName>(name: Name, input: CommandInput<Name>): CommandResult<Name>;
+  readonly journal: Pick<OperatorJournal, 'commands' | 'states'>;
 }
 
 export interface ValidatedCommand {

@@ -1,10 +1,12 @@
 /** Detects what the operator writes with a client such as zkCli.sh to the znodes that decide a drill. */
+
 import type { FaultRecord } from '#api/faults/faults.ts';
 import type { Drill } from '../drill-file.ts';
 import type { Check } from '../drill-steps.ts';
 import { listChecks } from '../list-checks.ts';
 import type { Observation } from '../observation.ts';
 import type { ExecutedCommand } from './describe-action.ts';
+import type { OtherWrites } from './other-writes.ts';
 
 type Command = Pick<ExecutedCommand, 'command' | 'input'>;
 
@@ -31,16 +33,21 @@ export class ZnodeChanges {
   }
 
   /** `lastCommandAtMs` is when a command that writes znodes last ran, whose changes are not reported. */
-  scan({ nowMs, znodes, subtrees, faults }: Observation, lastCommandAtMs: number): readonly Command[] {
+  scan(
+    { nowMs, znodes, subtrees, faults }: Observation,
+    lastCommandAtMs: number,
+    others?: OtherWrites,
+  ): readonly Command[] {
     return this.#checks.flatMap((check): readonly Command[] => {
       const path = String(check.with['path']);
       const subtree = subtrees.get(path);
-      const value = check.probe === 'znode' ? znodes.get(path) : subtree && subtree.now === subtree.before;
+      const value = check.probe === 'znode' ? znodes.get(path) : subtree && subtree === 'same';
       if (value === undefined) return [];
       const known = this.#known.get(check);
       this.#known.set(check, { value, atMs: nowMs });
       if (known === undefined || known.value === value || lastCommandAtMs >= known.atMs - commandMarginMs)
         return [];
+      if (others?.hasWrittenLast(path)) return [];
       if (check.probe === 'subtree')
         return value === true ? [{ command: 'shell.restoreSubtree', input: { path } }] : [];
       if (faults.some((fault) => isLoadOn(path, fault))) return [];

@@ -2,8 +2,10 @@
  * Explains a loss that every member has applied: a request or a restore changed the tree. The logs still have the lost
  * writes, so no member's files can bring them back.
  */
+
 import type { OperatorAction } from '#api/drills/drills.ts';
 import { shellQuote } from '#base/command-text.ts';
+import { hexId } from '#base/ids.ts';
 import { isWithin, rootPath } from '#base/path.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
@@ -11,6 +13,7 @@ import { mistakeMessages as messages } from '#i18n/messages/mistake.en.ts';
 import { fieldOf } from '../actions/action-context.ts';
 import { composeOn, localTextOn } from '../localize.ts';
 import type { ClientChange, RunRecord } from '../scoring/run-record.ts';
+import { formatMinutes } from '../time-format.ts';
 import { type Finding, noticeDelayMsMax, stepText } from './finding.ts';
 
 /** A command that changes many znodes can run for this long. */
@@ -70,6 +73,7 @@ function stepOf(change: ClientChange, record: RunRecord): OperatorAction {
 
 export function explainRestoredDeletion(change: ClientChange, record: RunRecord): Finding {
   const [engine] = record.drill.engines;
+  if (change.otherSession !== undefined) return explainOtherClient(change, record, null);
   const step = stepOf(change, record);
   return {
     step,
@@ -83,13 +87,27 @@ export function explainRestoredDeletion(change: ClientChange, record: RunRecord)
 /** `writes` are those that the change has removed. */
 export function explainChange(change: ClientChange, record: RunRecord, writes: DisplayText | null): Finding {
   const { path, operation, zxid } = change;
-  const step = stepOf(change, record);
   const restore = operation === 'delete' ? messages.restoreDeleted : messages.restoreChanged;
   const advice =
     zxid === undefined
       ? messages.exportFirst
       : restore({ path: shellQuote(path), before: `0x${BigInt(zxid).toString(16)}` });
+  if (change.otherSession !== undefined) return explainOtherClient(change, record, advice);
+  const step = stepOf(change, record);
   return { step, ...describe(step, record, { path, writes, advice }) };
+}
+
+function explainOtherClient(change: ClientChange, record: RunRecord, advice: DisplayText | null): Finding {
+  const [engine] = record.drill.engines;
+  const message = change.operation === 'delete' ? messages.otherClientDeleted : messages.otherClientChanged;
+  const time = formatMinutes(change.atMs - (record.injectedAtMs ?? 0));
+  return {
+    sentence: localTextOn(
+      engine,
+      message({ time, session: hexId(change.otherSession ?? '0'), path: change.path }),
+    ),
+    advice: advice && localTextOn(engine, advice),
+  };
 }
 
 function describe(

@@ -14,16 +14,11 @@ export const storeProbes = {
     requires: ({ path: target }) => ({ znodes: [target] }),
   }),
   subtree: defineProbe({
-    description: 'a subtree compared with its state just before the injection',
+    description:
+      'a subtree compared with its state just before the injection, apart from ephemeral znodes and the writes of other clients',
     value: ['same', 'changed', 'deleted'],
     arguments: pathArgument,
-    read: ({ subtrees }, { path: target }) => {
-      const digests = subtrees.get(target);
-      if (digests === undefined) return undefined;
-      const { now, before } = digests;
-      if (now === before) return 'same';
-      return now === null ? 'deleted' : 'changed';
-    },
+    read: ({ subtrees }, { path: target }) => subtrees.get(target),
     requires: ({ path: target }) => ({ subtrees: [target] }),
   }),
   backupAge: defineProbe({

@@ -62,6 +62,7 @@ export function provisionalHeader(
     serviceIsBack: labels.checkingService,
     nothingWasLost: labels.checkingData,
     survivesRestart: labels.checkingRestart,
+    applicationRecovered: '',
   };
   const verdicts = verdictLines(report, earlier, context).map(
     (line): VerdictLine =>

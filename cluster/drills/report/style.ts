@@ -7,6 +7,7 @@ const head = `
 .mistake{margin-top:10px;padding:8px 14px;border-left:4px solid var(--bad);border-radius:4px;background:var(--bad-soft)}
 .mistake b{font-size:17px;font-weight:600}.mistake .typed{white-space:pre-wrap;overflow-wrap:anywhere}
 .verdicts{display:grid;grid-template-columns:repeat(3,minmax(0,1fr));gap:10px;margin-top:10px}
+.verdicts>:nth-child(4){grid-column:1/-1}
 .verdicts>div{padding:6px 14px;border:1px solid var(--line);border-radius:8px}
 .verdicts dt{font-weight:600}.verdicts dd+dd{font-size:13px;color:var(--ink-2);overflow-wrap:anywhere}
 .yes .state{color:var(--ok)}.no .state{color:var(--bad)}.accepted .state,.unknown .state{color:var(--warn)}

@@ -46,15 +46,16 @@ export function verdictLines(
   if (report.result === 'aborted') return [];
   const verdicts = verdictsOf(report);
   const answers = { yes: labels.yes, no: labels.no, accepted: labels.no, unknown: labels.notChecked };
-  const line = (name: keyof Verdicts, ifYes: string): VerdictLine => {
-    const { answer, reasons } = verdicts[name];
-    const detail = answer === 'yes' ? ifYes : reasons.map((reason) => textIn(reason, language)).join(' ');
+  const line = (name: keyof Verdicts, ifYes?: string): VerdictLine => {
+    const { answer = 'unknown', reasons = [] } = verdicts[name] ?? {};
+    const detail = (answer === 'yes' && ifYes) || reasons.map((reason) => textIn(reason, language)).join(' ');
     return { name, title: labels[name], answer, lead: answers[answer], excerpt: null, detail };
   };
   return [
     line('serviceIsBack', describeTime(summarizeDrillRun(report), earlier, labels)),
     line('nothingWasLost', labels.noLoss),
     line('survivesRestart', labels.restartPassed),
+    ...(verdicts.applicationRecovered ? [line('applicationRecovered')] : []),
   ];
 }
 

@@ -1,4 +1,4 @@
-/** The three verdicts with which a debrief opens. Each is yes only with evidence. */
+/** The verdicts with which a debrief opens. Each is yes only with evidence. */
 
 import type { DrillReport, EndState } from '#api/drills/drill-report.ts';
 import { type LocalText, textIn } from '#api/drills/drills.ts';
@@ -13,7 +13,9 @@ export interface Verdict {
   readonly reasons: readonly LocalText[];
 }
 
-export type Verdicts = Readonly<Record<'serviceIsBack' | 'nothingWasLost' | 'survivesRestart', Verdict>>;
+export type Verdicts = Readonly<Record<'serviceIsBack' | 'nothingWasLost' | 'survivesRestart', Verdict>> & {
+  readonly applicationRecovered?: Verdict;
+};
 
 export function verdictsOf(report: DrillReport): Verdicts {
   const engine = report.engine;
@@ -33,6 +35,7 @@ export function verdictsOf(report: DrillReport): Verdicts {
     },
     nothingWasLost: judgeData(report),
     survivesRestart: judgeRestart(report),
+    ...(report.application && { applicationRecovered: report.application }),
   };
 }
 

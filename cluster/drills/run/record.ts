@@ -66,6 +66,7 @@ export interface DebriefResult {
   readonly after: EnsembleView | null;
   readonly digests: RunRecord['digests'];
   readonly endState: RunRecord['endState'];
+  readonly application?: RunRecord['application'];
   readonly faults: readonly FaultRecord[];
 }
 

@@ -36,7 +36,7 @@ describe('a drill run', () => {
     const observeAt = (nowMs: number, subtrees: Observation['subtrees']) =>
       run.step({ kind: 'observed', observation: { ...observationAt('healthy', nowMs), subtrees } });
     for (let nowMs = 0; nowMs < 5_000; nowMs += 250) expect(observeAt(nowMs, new Map())).toEqual([]);
-    const baseline = new Map([['/a', { now: 'x', before: 'x' }]]);
+    const baseline = new Map([['/a', 'same' as const]]);
     observeAt(5_000, baseline);
     expect(observeAt(6_000, baseline)[1]).toEqual({ kind: 'injectionStarted' });
   });

@@ -130,6 +130,9 @@ export class DrillRun {
       case 'begun':
         this.operator.hasBegun = true;
         return [];
+      case 'applicationStarted':
+        this.#waitingSinceMs = input.nowMs;
+        return [];
       case 'declared':
         if (!isPlannedWork(this.plan.request.drill.diagnosis.answer))
           this.operator.declaredAtMs.push(input.nowMs);

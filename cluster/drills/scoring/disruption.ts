@@ -14,7 +14,7 @@ const reconnectMarginMs = 10_000;
 export function needlessElections(record: RunRecord): number {
   const replaced = replacedLeaders(record);
   const [first] = replaced;
-  if (first === undefined || record.autopilot) return 0;
+  if (first === undefined || record.autopilot || record.drill.operators.reference.length === 0) return 0;
   const needed = solutionsOf(record.drill).map((script) => electionsOfScript(script, first, record));
   return Math.max(0, replaced.length - Math.max(...needed));
 }

@@ -22,6 +22,8 @@ interface ReferenceCommand {
 export function compareWithReference(record: RunRecord): Economy {
   const { drill, roles, autopilot, actions, injectedAtMs } = record;
   const script = autopilot ? (drill.autopilot?.steps ?? []) : drill.operators.reference;
+  // Without a reference, any action may be a part of the repair.
+  if (!autopilot && script.length === 0) return { excess: 0, unmatched: [], blast: [] };
   const commands = script.flatMap((step) => ('command' in step && isScoredCommand(step.command) ? step : []));
   const touched = new Set(
     [...roles].filter(([name]) => JSON.stringify(commands).includes(`"$${name}"`)).map(([, id]) => id),

@@ -72,6 +72,7 @@ export function evaluateRun(played: RunRecord): DrillReport {
     skippedPrecautions: [...record.skippedPrecautions],
     ...(record.lanes && { lanes: record.lanes }),
     ...(record.endState === null ? {} : { endState: record.endState }),
+    ...(record.application && { application: record.application }),
     ...(record.relevantRemark === null ? {} : { relevantRemark: record.relevantRemark }),
     faults: [...record.faults],
     timeline: [...record.timeline],

@@ -34,6 +34,8 @@ export interface ClientChange {
   readonly operation: 'delete' | 'setData' | 'setAcl';
   /** Set if `path` is only the ancestor of the deleted znodes. */
   readonly isBelow?: true;
+  /** The session, if it is not the player's. */
+  readonly otherSession?: string;
   /** The number of deleted znodes. */
   readonly count?: number;
   /** Of the first request, on the run clock. */
@@ -119,6 +121,7 @@ export interface RunRecord {
   readonly digests: DigestComparison['result'] | 'unknown';
   /** Null if the run was aborted. */
   readonly endState: EndState | null;
+  readonly application?: DrillReport['application'];
   /** Times of earlier reference runs on this machine, if any. */
   readonly measured: (ParTimes & { readonly measuredRuns: number }) | null;
   /** The autopilot's actions and escalations. */

@@ -12,6 +12,7 @@ import type { CommandInterceptor, ValidatedCommand } from '#control/console-serv
 import type { ActionContext } from '#drills/actions/action-context.ts';
 import { assessAction } from '#drills/actions/assess-action.ts';
 import { databasePath } from '#drills/actions/file-changes.ts';
+import type { OtherWrites } from '#drills/actions/other-writes.ts';
 import { Precautions } from '#drills/actions/precautions.ts';
 import { repairPrice } from '#drills/actions/repair-price.ts';
 import { ZnodeChanges } from '#drills/actions/znode-changes.ts';
@@ -132,9 +133,9 @@ export class ActionRecorder implements CommandInterceptor {
   }
 
   /** Records the operator's changes to znodes since the previous observation. */
-  observe(observation: Observation): void {
+  observe(observation: Observation, others?: OtherWrites): void {
     const lastWriteAtMs = this.#runningWrites > 0 ? observation.nowMs : this.#lastWriteAtMs;
-    for (const command of this.#znodes.scan(observation, lastWriteAtMs))
+    for (const command of this.#znodes.scan(observation, lastWriteAtMs, others))
       this.#recordShellCommand({ ...command, member: null });
   }
 

@@ -1,9 +1,10 @@
 /** Builds the list summary and the briefing of a drill. */
 
 import type { CommandInput } from '#api/commands.ts';
+import { causeLabels } from '#api/drills/cause-labels.ts';
 import type { DrillBriefing } from '#api/drills/drill-commands.ts';
 import { countSafePasses, type PastRun } from '#api/drills/drill-report.ts';
-import type { DrillSummary, LocalText } from '#api/drills/drills.ts';
+import { type DrillSummary, type LocalText, textIn } from '#api/drills/drills.ts';
 import { skillOf } from '#api/drills/skills.ts';
 import type { EngineName } from '#api/engine/engines.ts';
 import type { ApiError } from '#api/errors.ts';
@@ -21,6 +22,7 @@ import { applyVariant, guidedIncident, guidedVersionsOf, nextGuidedSeed } from '
 import { bilingual } from '#i18n/chinese.ts';
 import { concatText } from '#i18n/message.ts';
 import { drillsMessages } from '#i18n/messages/drills.en.ts';
+import { savedDrillErrors } from '#i18n/messages/saved-drill.en.ts';
 import { zookeeperDrillsErrors } from '#i18n/messages/zookeeper-drills.en.ts';
 import type { ListedDrill } from './catalogue.ts';
 import { refused } from './refused.ts';
@@ -53,7 +55,7 @@ function summarizeDrill(
     id: drill.id,
     title: drill.title,
     ...(wasPlayed && drill.lesson !== undefined ? { lesson: drill.lesson } : {}),
-    ...(drill.keywords === undefined ? {} : { keywords: drill.keywords }),
+    keywords: keywordsOf(onEngine),
     duration: { parMs: durationMs(onEngine.par.recover), limitMs: durationMs(onEngine.limit) },
     level: drill.level,
     mode: drill.mode,
@@ -69,6 +71,17 @@ function summarizeDrill(
     engine,
     ...(unavailable === null ? {} : { unavailable: bilingual(unavailable) }),
   };
+}
+
+/** A search also finds a drill by its cause and its lesson, which a list does not show. */
+function keywordsOf({ keywords = '', lesson = '', diagnosis }: Drill): LocalText {
+  const texts = [keywords, lesson, causeLabels[diagnosis.answer.cause]];
+  const textsIn = (language: 'en' | 'zh') =>
+    texts
+      .map((text) => textIn(text, language))
+      .join(' ')
+      .trim();
+  return { en: textsIn('en'), zh: textsIn('zh') };
 }
 
 export function buildDrillBriefing(
@@ -95,6 +108,7 @@ export function buildDrillBriefing(
     wrongWays: drill.operators.wrong.map(({ name }) => name),
     acceptedWays: drill.operators.accepted.map(({ name }) => name),
     hasAutopilot: drill.autopilot !== undefined,
+    ...(drill.application && { command: drill.application.command }),
     spoilers: spoilers
       ? {
           method: drill.method.map((step) => describeMethodStep(step, drill.engines[0])),
@@ -115,6 +129,20 @@ export function runnableDrill(listed: Drill, engine?: EngineName): Result<Drill,
   return reason === null
     ? ok(withTypableSteps(withRunnableVariants(drill), process.platform))
     : fail(refused(concatText`${drill.id}: ${reason}`, drillsMessages.listDrills));
+}
+
+/** Like `runnableDrill`, but a drill with an application needs the approval of its exact command. */
+export function approvedDrill(
+  drill: Drill,
+  {
+    engine,
+    approvedCommand,
+  }: { readonly engine: EngineName | undefined; readonly approvedCommand: string | undefined },
+): Result<Drill, ApiError> {
+  const { command = approvedCommand } = drill.application ?? {};
+  return command === approvedCommand
+    ? runnableDrill(drill, engine)
+    : fail(savedDrillErrors.notApproved({ command: command ?? '' }));
 }
 
 function withRunnableVariants(drill: Drill): Drill {

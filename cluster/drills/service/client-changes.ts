@@ -18,6 +18,8 @@ export interface ChangeSearch {
   readonly untilMs: number;
   /** Converts a wall time of the log to the clock of this search and of its result. */
   readonly toOwnTime: (wallMs: number) => number;
+  /** Whether a session is not the player's. */
+  readonly isOther?: (session: string) => boolean;
 }
 
 interface Request {
@@ -44,13 +46,11 @@ export async function findClientChange(
   const part = partOf(found) ?? found.parts[0];
   const operation = operations.find((it) => it === part?.operation);
   if (part === undefined || operation === undefined) return null;
-  if (operation !== 'delete') return { path, operation, ...startOf(found) };
+  const { session } = found.entry;
+  const other = session !== null && search.isOther?.(session) && { otherSession: session };
+  if (operation !== 'delete') return { path, operation, ...other, ...startOf(found) };
   const top = `/${path.split('/')[1]}`;
-  const own = await readRequests(
-    send,
-    { path: top, below: true, session: found.entry.session, operations: [operation] },
-    search,
-  );
+  const own = await readRequests(send, { path: top, below: true, session, operations: [operation] }, search);
   const command = commandAround(found, own);
   const deleted = command
     .flatMap(({ parts }) => parts)
@@ -58,7 +58,14 @@ export async function findClientChange(
   const root = commonAncestor([...deleted, partOf(found)?.path ?? path]);
   const isBelow = !deleted.includes(root) && root !== path;
   const count = command.reduce((sum, { entry }) => sum + (entry.parts?.total ?? 1), 0);
-  return { path: root, operation, count, ...(isBelow && { isBelow }), ...startOf(command.at(-1) ?? found) };
+  return {
+    path: root,
+    operation,
+    count,
+    ...other,
+    ...(isBelow && { isBelow }),
+    ...startOf(command.at(-1) ?? found),
+  };
 }
 
 function startOf({ atMs, entry: { zxid } }: Request): Pick<ClientChange, 'atMs' | 'zxid'> {

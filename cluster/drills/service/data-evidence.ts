@@ -13,13 +13,14 @@ interface Sources {
   readonly send: InvokeCommand;
   readonly copies: OperatorCopies;
   readonly dataFolder: string;
+  readonly isOther: (session: string) => boolean;
   /** The log has wall times, from which the record's times exclude these periods. */
   readonly sleeps: Sleeps;
 }
 
 export async function collectDataEvidence(
   record: RunRecord,
-  { send, copies, dataFolder, sleeps }: Sources,
+  { send, copies, dataFolder, sleeps, isOther }: Sources,
 ): Promise<RunRecord['dataEvidence']> {
   const { verdict, recoverableZxid, endState, startedWallMs, injectedAtMs, endedAtMs, before } = record;
   const write = typicalLostWrite(verdict, recoverableZxid);
@@ -41,7 +42,7 @@ export async function collectDataEvidence(
   const toOwnTime = (wallMs: number) => toRunTime(wallMs, sleeps) - startedWallMs;
   const clientChanges: ClientChange[] = [];
   for (const search of wanted) {
-    const change = await findClientChange(send, { ...search, toOwnTime });
+    const change = await findClientChange(send, { ...search, toOwnTime, isOther });
     const isKnown = clientChanges.some(({ path, atMs }) => path === change?.path && atMs === change.atMs);
     if (change !== null && !isKnown) clientChanges.push(change);
   }

@@ -20,6 +20,8 @@ import { resolveVariables, type Variables } from '#drills/variables.ts';
 import { bilingual } from '#i18n/chinese.ts';
 import { LocalizedError } from '#i18n/error.ts';
 import { drillsMessages } from '#i18n/messages/drills.en.ts';
+import type { DrillApplication } from './drill-application.ts';
+import type { DrillClients } from './drill-clients.ts';
 import { type EndStateCheck, mergeEndStates } from './end-state/end-state-check.ts';
 import { executeInDrill } from './execute-in-drill.ts';
 import { compareHashes, forceDigest } from './hash-digests.ts';
@@ -41,6 +43,8 @@ export interface DebriefOptions {
   readonly injectionEndMs: number | null;
   readonly sleeps: Sleeps;
   readonly endStateCheck: EndStateCheck;
+  readonly clients: DrillClients;
+  readonly application: DrillApplication | null;
   /** Ends the restart test early. */
   readonly signal: AbortSignal;
   /** Receives the end state so far, each time that it decides another verdict. */
@@ -61,12 +65,15 @@ export async function debrief(
   const { ending, send, signal } = options;
   if (ending.kind === 'aborted')
     return { verdict: null, after: null, digests: 'unknown', endState: null, faults: await listFaults(send) };
+  // The restart that follows is no part of the incident.
+  const application = await options.application?.judge({ hasRecovered: ending.kind === 'recovered' });
   const result = await (ending.kind === 'recovered' ? verifyRecovered(options) : verifyUnrecovered(options));
   const isInterrupted = ending.kind === 'recovered' && signal.aborted;
   await rollBack(options);
   const why = bilingual(drillsMessages.verificationInterrupted);
   return {
     ...result,
+    ...(application && { application }),
     faults: await listFaults(send),
     ...(isInterrupted && { ending: { kind: 'aborted', why } }),
   };
@@ -102,9 +109,16 @@ async function verifyUnrecovered(options: DebriefOptions): Promise<Omit<DebriefR
   return { verdict, after, digests: await settledDigests(options), endState };
 }
 
-async function checkTree({ endStateCheck, variables, observation, recoverableZxid, send }: DebriefOptions) {
+async function checkTree({
+  endStateCheck,
+  variables,
+  observation,
+  recoverableZxid,
+  send,
+  clients,
+}: DebriefOptions) {
   const resolve = (value: unknown) => resolveVariables(value, variables, observation);
-  return endStateCheck.checkTree({ resolve, recoverableZxid }, await listFaults(send));
+  return endStateCheck.checkTree({ resolve, recoverableZxid, clients }, await listFaults(send));
 }
 
 /**

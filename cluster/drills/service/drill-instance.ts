@@ -8,6 +8,7 @@ import { type InstanceFailure, type RunningInstance, startInstance } from '#app/
 import { fail, type Result } from '#base/result.ts';
 import type { CommandInterceptor } from '#control/console-server/ports.ts';
 import type { Drill } from '#drills/drill-file.ts';
+import { hasAcls } from '#drills/drill-tree.ts';
 import { findRuntime } from '#features/shared/workload/applications/runtime.ts';
 import type { InstanceContext, RunningDrillOptions } from './drill-options.ts';
 
@@ -46,7 +47,7 @@ export async function startDrillInstance(
     name: surprise ? 'surprise' : drill.id,
     engine: drill.engines[0],
     members: drill.ensemble.size,
-    isCopy: treeFile !== null,
+    isCopy: treeFile !== null || drill.tree.some(hasAcls),
     clientPortBase: 0,
     timing: null,
     settings: drill.ensemble.settings,

@@ -14,6 +14,7 @@ import { fail, ok, type Result } from '#base/result.ts';
 import type { Stop } from '#base/scope.ts';
 import { apiFailure } from '#control/console-server/failures.ts';
 import type { ConsoleDrills } from '#control/console-server/ports.ts';
+import type { Drill } from '#drills/drill-file.ts';
 import { measuredPars, summarizeDrillRun } from '#drills/history/past-run.ts';
 import { unpinnedSeed } from '#drills/history/surprise.ts';
 import { renderProvisionalReport } from '#drills/report/html-report.ts';
@@ -24,28 +25,27 @@ import { bilingual } from '#i18n/chinese.ts';
 import { concatText } from '#i18n/message.ts';
 import { drillsErrors, drillsMessages } from '#i18n/messages/drills.en.ts';
 import { followAlert } from './alert-events.ts';
-import { buildDrillBriefing, runnableDrill, summarizeDrills } from './briefing.ts';
-import { Campaigns } from './campaigns.ts';
-import type { Catalogue, ListedDrill } from './catalogue.ts';
-import { CustomDrills } from './custom-drills.ts';
+import { approvedDrill, buildDrillBriefing, summarizeDrills } from './briefing.ts';
+import type { Campaigns } from './campaigns.ts';
+import type { ListedDrill } from './catalogue.ts';
+import type { CustomDrills } from './custom-drills.ts';
 import { renderStoredReport } from './document.ts';
 import { missingApplicationError, missingSoftwareError } from './drill-instance.ts';
+import { type LibraryOptions, openLibrary } from './drill-library.ts';
 import type { InstanceContext } from './drill-options.ts';
-import { type DrillHistory, treeFolder } from './history.ts';
+import type { DrillSharing } from './drill-sharing.ts';
+import { treeFolder } from './history.ts';
 import { operatorHandlers } from './operator-handlers.ts';
 import { DrillRecordings } from './recordings.ts';
 import { refused } from './refused.ts';
 import { RunningDrill } from './running-drill.ts';
+import { SavedDrills } from './saved-drills.ts';
 import { selectSurprise } from './select-surprise.ts';
 import { shareableReport } from './shareable-report.ts';
 
-export interface DrillServiceOptions {
+export interface DrillServiceOptions extends LibraryOptions {
   readonly instanceContext: InstanceContext;
-  readonly catalogue: Catalogue;
-  readonly history: DrillHistory;
   readonly runsFolder: string;
-  /** Path of the campaigns file. */
-  readonly campaigns: string;
   /** Returns the export file that each run imports, if any. */
   readonly treeFile?: () => string | null;
 }
@@ -57,6 +57,8 @@ export interface StartRunOptions extends Omit<RunRequest, 'run' | 'seed'> {
   readonly seed: string | null;
   /** Keep the data folder after the run. */
   readonly keep: boolean;
+  /** A drill's application runs only if this is the exact text of its command. */
+  readonly approvedCommand?: string | undefined;
 }
 
 export interface StartedDrillRun {
@@ -76,10 +78,14 @@ interface CurrentRun {
 /** Lets the final state of a run reach its consoles before they close. */
 const closeDelayMs = 3 * consoleEnsemblePeriodMs;
 
+const referenceHoldMs = 3_000;
+
 export class DrillService implements ConsoleDrills {
   readonly recordings: DrillRecordings;
   readonly files: CustomDrills;
   readonly campaigns: Campaigns;
+  readonly sharing: DrillSharing;
+  readonly authoring: SavedDrills;
   readonly operator = operatorHandlers(() => this.#current?.run);
   readonly #options: DrillServiceOptions;
   readonly #listeners = new Set<() => void>();
@@ -92,8 +98,15 @@ export class DrillService implements ConsoleDrills {
   constructor(options: DrillServiceOptions) {
     this.#options = options;
     this.recordings = new DrillRecordings(options.history);
-    this.files = new CustomDrills(options.catalogue);
-    this.campaigns = new Campaigns(options.campaigns, options);
+    const { files, campaigns, sharing } = openLibrary(options);
+    this.files = files;
+    this.campaigns = campaigns;
+    this.sharing = sharing;
+    this.authoring = new SavedDrills({
+      files,
+      busy: () => (this.#activeRuns.size > 0 ? drillsErrors.alreadyRunning() : null),
+      playReference: (drill) => this.#playReference(drill),
+    });
   }
 
   /** Bootstraps a dedicated ensemble with its own console and starts the run. */
@@ -101,10 +114,11 @@ export class DrillService implements ConsoleDrills {
     seed,
     keep,
     engine,
+    approvedCommand,
     ...request
   }: StartRunOptions): Promise<Result<StartedDrillRun, ApiError>> {
     if (this.#closing.signal.aborted) return fail(drillsErrors.shuttingDown());
-    const runnable = runnableDrill(request.drill, engine);
+    const runnable = approvedDrill(request.drill, { engine, approvedCommand });
     if (!runnable.ok) return runnable;
     const drill = runnable.value;
     const run = `${request.surprise === true ? 'surprise' : drill.id}-${randomInt(36 ** 6)
@@ -158,6 +172,20 @@ export class DrillService implements ConsoleDrills {
     running.onChange(() => updateAlert(running.view()));
     this.#setCurrent({ ...current, console: instance.console.openUrl });
     return started;
+  }
+
+  /** The author has just typed the command of its application. */
+  async #playReference(drill: Drill): Outcome<DrillReport> {
+    const approvedCommand = drill.application?.command;
+    const request = {
+      operator: 'reference',
+      autopilot: false,
+      seed: null,
+      holdMs: referenceHoldMs,
+      keep: false,
+    };
+    const started = await this.startRun({ ...request, drill, approvedCommand });
+    return started.ok ? ok(await started.value.report) : started;
   }
 
   #newSeed(request: Omit<RunRequest, 'run' | 'seed'>): string {
@@ -241,8 +269,9 @@ export class DrillService implements ConsoleDrills {
     return () => this.#listeners.delete(listener);
   }
 
-  async history({ drill }: CommandInput<'drill.history'>): Outcome<CommandOutput<'drill.history'>> {
-    return ok(this.#options.history.runs().filter((run) => drill === null || run.drill === drill));
+  async history({ drill, player }: CommandInput<'drill.history'>): Outcome<CommandOutput<'drill.history'>> {
+    const runs = player === undefined ? ok(this.#options.history.runs()) : this.sharing.runsOf(player);
+    return runs.ok ? ok(runs.value.filter((run) => drill === null || run.drill === drill)) : runs;
   }
 
   async report({ run }: CommandInput<'drill.report'>): Outcome<DrillReport> {

@@ -16,11 +16,12 @@ import { LocalizedError } from '#i18n/error.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { concatText, uniqueTexts } from '#i18n/message.ts';
 import { drillsMessages } from '#i18n/messages/drills.en.ts';
+import type { DrillClients } from './drill-clients.ts';
 import { compareHashes } from './hash-digests.ts';
 import { MachineSpeed } from './machine-speed.ts';
 import type { RunClock } from './run-clock.ts';
 import type { ShellActions } from './shell-actions.ts';
-import { ZnodeReader } from './znode-reader.ts';
+import { type Subtree, ZnodeReader } from './znode-reader.ts';
 
 export interface ObserverOptions {
   readonly drill: Drill;
@@ -31,6 +32,9 @@ export interface ObserverOptions {
   readonly actions: () => readonly OperatorAction[];
   readonly isInjecting: () => boolean;
   readonly shell: ShellActions;
+  readonly clients: DrillClients;
+  /** The login for the protected znodes of the drill's tree. */
+  readonly credential: string | null;
   readonly missingCopies: () => readonly number[];
 }
 
@@ -50,15 +54,17 @@ export class Observer {
   #hashesReadAtMs = 0;
   #latest: Observation | null = null;
   #injectedAtMs: number | null = null;
-  #before: { readonly ensemble: EnsembleView; readonly digests: ReadonlyMap<string, string | null> } | null =
-    null;
-  /** The latest digest of each subtree. The injection waits until all have been read. */
-  #digests: ReadonlyMap<string, string | null> = new Map();
+  #before: { readonly ensemble: EnsembleView; readonly subtrees: ReadonlyMap<string, Subtree> } | null = null;
+  /** The latest state of each subtree. The injection waits until all have been read. */
+  #subtrees: ReadonlyMap<string, Subtree> = new Map();
 
   constructor(options: ObserverOptions) {
     this.#options = options;
     this.#requiredReads = requiredReads(options.drill);
-    this.#znodes = new ZnodeReader({ connect: () => options.supervisor.view().connect });
+    this.#znodes = new ZnodeReader({
+      connect: () => options.supervisor.view().connect,
+      credential: options.credential,
+    });
   }
 
   get latest(): Observation | null {
@@ -90,7 +96,7 @@ export class Observer {
   /** Saves the last observation as the state before the injection. */
   saveBaseline(atMs: number): void {
     this.#injectedAtMs = atMs;
-    if (this.#latest !== null) this.#before = { ensemble: this.#latest.ensemble, digests: this.#digests };
+    if (this.#latest !== null) this.#before = { ensemble: this.#latest.ensemble, subtrees: this.#subtrees };
   }
 
   async poll(): Promise<Observation> {
@@ -100,7 +106,8 @@ export class Observer {
     const ensemble = supervisor.view();
     // A read can block on the fault, which must not delay the next step of the injection.
     const reads = this.#options.isInjecting() ? { znodes: [], subtrees: [] } : this.#requiredReads;
-    const { values, digests } = await this.#znodes.read(reads);
+    const { values, subtrees } = await this.#znodes.read(reads);
+    if (values.size + subtrees.size > 0) await this.#options.clients.catchUp();
     const [workload, faults, backups] = await Promise.all([
       unwrap(send('workload.read', {})),
       unwrap(send('fault.list', {})),
@@ -111,7 +118,7 @@ export class Observer {
     const seconds = secondsInRunTime(workload.seconds, sleeps);
     this.#appendSeconds(seconds);
     this.#recordAutopilot(ensemble.autopilot);
-    this.#digests = new Map([...this.#digests, ...digests]);
+    this.#subtrees = new Map([...this.#subtrees, ...subtrees]);
     this.#samples = addSample(this.#samples, { atMs, ensemble });
     this.#comparison = await this.#compare(ensemble, atMs);
     this.#speed.observe({ nowMs: atMs, injectedAtMs: this.#injectedAtMs, faults, ensemble });
@@ -133,7 +140,7 @@ export class Observer {
       missingCopies: this.#options.missingCopies(),
       isMachineSlow: this.#speed.isSlow,
       znodes: values,
-      subtrees: this.#subtrees(digests),
+      subtrees: this.#compareSubtrees(subtrees),
     };
     return this.#latest;
   }
@@ -151,12 +158,21 @@ export class Observer {
     return compareHashes(ensemble, this.#options.send);
   }
 
-  #subtrees(digests: ReadonlyMap<string, string | null>): Observation['subtrees'] {
-    const baseline = this.#before?.digests ?? digests;
+  #compareSubtrees(subtrees: ReadonlyMap<string, Subtree>): Observation['subtrees'] {
+    const { writes } = this.#options.clients;
+    const baseline = this.#before?.subtrees ?? subtrees;
     return new Map(
-      [...digests].flatMap(([path, now]) => {
-        const before = baseline.get(path);
-        return before === undefined ? [] : [[path, { now, before }] as const];
+      [...subtrees].flatMap(([root, now]) => {
+        const before = baseline.get(root);
+        if (before === undefined) return [];
+        const isSame = (path: string) =>
+          now.get(path) === before.get(path) || writes.explains(path, { isMissing: !now.has(path) });
+        const state = [...before.keys(), ...now.keys()].every(isSame)
+          ? 'same'
+          : now.size === 0
+            ? 'deleted'
+            : 'changed';
+        return [[root, state] as const];
       }),
     );
   }

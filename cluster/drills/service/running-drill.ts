@@ -1,5 +1,6 @@
 /** Runs a drill on a dedicated ensemble: polls it, executes the effects of `DrillRun`, reports and cleans up. */
 
+import { join } from 'node:path';
 import type { CommandOutput } from '#api/commands.ts';
 import type { DrillReport, EndState } from '#api/drills/drill-report.ts';
 import type { DrillProgress } from '#api/drills/drills.ts';
@@ -9,9 +10,11 @@ import { createCommandInvoker } from '#app/execute.ts';
 import type { InstanceServices } from '#app/feeds.ts';
 import type { InstanceFailure, RunningInstance } from '#app/instance.ts';
 import { assert, unreachable } from '#base/assert.ts';
+import { ancestorsOf } from '#base/path.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { Stop } from '#base/scope.ts';
 import { deferred } from '#control/supervisor/deferred.ts';
+import { fieldOf } from '#drills/actions/action-context.ts';
 import type { Drill } from '#drills/drill-file.ts';
 import { deleteLogsCommand } from '#drills/drill-steps.ts';
 import { localTextOn } from '#drills/localize.ts';
@@ -31,8 +34,10 @@ import { drillsErrors, drillsMessages } from '#i18n/messages/drills.en.ts';
 import { ActionRecorder } from './action-recorder.ts';
 import { copyDatabase } from './copy-database.ts';
 import { collectDataEvidence } from './data-evidence.ts';
-import { type CheckedVerdict, debrief } from './debrief.ts';
+import { type CheckedVerdict, type DebriefOptions, debrief } from './debrief.ts';
 import { deleteLogs } from './delete-logs.ts';
+import { DrillApplication } from './drill-application.ts';
+import { DrillClients } from './drill-clients.ts';
 import { DrillIncidents } from './drill-incidents.ts';
 import { startDrillInstance } from './drill-instance.ts';
 import type { RunningDrillOptions } from './drill-options.ts';
@@ -43,6 +48,7 @@ import { MemberTrail } from './member-trail.ts';
 import { impliedPrecautions, NewestDataScan } from './newest-data.ts';
 import { Observer } from './observer.ts';
 import { OperatorCopies } from './operator-copies.ts';
+import { createMissing } from './prepare-tree.ts';
 import { findRecoverableZxid, scanDirectories } from './recoverable-zxid.ts';
 import { RunClock, runClockPeriodMs } from './run-clock.ts';
 import { checkFreeSpace, makeRunFolder, type RunFolder } from './run-folder.ts';
@@ -88,6 +94,8 @@ export class RunningDrill {
   #shell: ShellActions | null = null;
   #trail: MemberTrail | null = null;
   #endStateCheck: EndStateCheck | null = null;
+  #clients: DrillClients | null = null;
+  #application: DrillApplication | null = null;
   readonly #interruption = new AbortController();
   #ending: RunEnding | null = null;
   #endedAtMs: number | null = null;
@@ -173,7 +181,18 @@ export class RunningDrill {
     const shell = this.#actionRecorder.watchShell(instance.supervisor);
     this.#shell = shell;
     this.#trail = new MemberTrail(instance.supervisor, () => this.#clock.nowMs());
+    const { supervisor } = instance;
+    const folder = join(supervisor.dataFolder, 'application');
+    const clients = new DrillClients(supervisor, folder);
+    const { application } = this.drill;
+    const { signal } = this.#interruption;
+    this.#clients = clients;
+    this.#application = application
+      ? new DrillApplication(application, { supervisor, clients, folder, signal })
+      : null;
     const observer = new Observer({
+      clients,
+      credential: supervisor.settings.copyCredential,
       drill: this.drill,
       supervisor: instance.supervisor,
       send: createCommandInvoker(this.#directServices()),
@@ -197,7 +216,7 @@ export class RunningDrill {
       assert(this.#ending !== null, 'polling stopped before the run ended');
       await this.#incidents.remove();
       const recording = encodeRecording(await instance.finishRecording());
-      const record = await this.#debrief(instance, this.#ending, endStateCheck);
+      const record = await this.#debrief(instance, this.#ending, { endStateCheck, clients });
       const report = this.#options.saveReport(record, recording, this.#clock.sleeps());
       await instance.supervisor.history.saveTo(this.#options.treeFolder);
       this.#verification = null;
@@ -206,7 +225,8 @@ export class RunningDrill {
       return report;
     } finally {
       clearInterval(clockTimer);
-      await observer.close();
+      clients.close();
+      await Promise.all([observer.close(), this.#application?.close()]);
       await instance.close();
       if (this.#options.keep) this.#folder.keep();
       else this.#folder.remove();
@@ -309,12 +329,20 @@ export class RunningDrill {
     });
     if (problem !== null) this.abort(problem);
     endStateCheck.saveSettings();
+    let isApplicationNew = true;
     while (this.#ending === null) {
+      // It starts once the preparation has created its znodes, and the injection waits until it has been observed.
+      if (this.#run.phase === 'steady' && isApplicationNew) {
+        isApplicationNew = false;
+        const obstacle = (await this.#application?.start()) ?? null;
+        if (obstacle !== null) this.abort(obstacle);
+        this.dispatch({ kind: 'applicationStarted', nowMs: this.nowMs });
+      }
       if (await this.#incidents.isRepairing()) this.dispatch({ kind: 'assisted', nowMs: this.nowMs });
       if (this.#run.phase === 'steady') await endStateCheck.saveBaseline();
       if (this.#run.phase !== 'holding') endStateCheck.saveRequestCounts();
       const observation = await observer.poll();
-      this.#actionRecorder.observe(observation);
+      this.#actionRecorder.observe(observation, this.#clients?.writes);
       this.#newestData.observe(observation);
       this.#track(this.#trail?.sample());
       if (!this.#clock.isWaking()) this.dispatch({ kind: 'observed', observation });
@@ -346,12 +374,15 @@ export class RunningDrill {
         this.#observer?.discardSeconds();
         return;
       case 'injectionStarted':
+        this.#application?.markFault();
+        this.#clients?.markInjection('start');
         this.#observer?.saveBaseline(this.#run.injection.injectedAtMs ?? this.#clock.nowMs());
         return;
       case 'command':
         this.#track(this.#runCommand(effect));
         return;
       case 'injectionCompleted':
+        this.#clients?.markInjection('end');
         this.#shell?.resetContents();
         this.#track(this.#scan());
         this.#track(this.#trail?.readFilesFromNow());
@@ -382,6 +413,9 @@ export class RunningDrill {
 
   async #runCommand({ sender, command, input }: Extract<RunEffect, { kind: 'command' }>): Promise<void> {
     const sources = sender === 'operator' ? this.#requireInstance().services : this.#directServices();
+    // A failure to create a parent shows in the outcome of the command.
+    if (sender === 'preparation' && command === 'znode.create')
+      await createMissing(createCommandInvoker(sources), ancestorsOf(String(fieldOf(input, 'path'))));
     const outcome = await this.#actionRecorder.run(
       command,
       () =>
@@ -418,7 +452,7 @@ export class RunningDrill {
   async #debrief(
     instance: RunningInstance,
     ending: RunEnding,
-    endStateCheck: EndStateCheck,
+    checks: Pick<DebriefOptions, 'endStateCheck' | 'clients'>,
   ): Promise<RunRecord> {
     await waitAtMost(drainTimeoutMs[ending.kind], Promise.all(this.#inFlight));
     this.#actionRecorder.stopSearching();
@@ -437,7 +471,8 @@ export class RunningDrill {
             sources,
             recoverableZxid: this.#recoverableZxid,
             sleeps: this.#clock.sleeps(),
-            endStateCheck,
+            ...checks,
+            application: this.#application,
             signal: this.#interruption.signal,
             injectionEndMs: this.#run.injection.completedAtMs,
             onChecked: (verdict, endState) => {
@@ -454,6 +489,7 @@ export class RunningDrill {
       dataEvidence: await collectDataEvidence(record, {
         send,
         copies: this.#copies,
+        isOther: (session) => checks.clients.isOther(session),
         dataFolder,
         sleeps: this.#clock.sleeps(),
       }),

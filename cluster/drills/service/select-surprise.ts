@@ -25,8 +25,8 @@ export function selectSurprise(
   { catalogue, history }: { readonly catalogue: Catalogue; readonly history: DrillHistory },
 ): Result<ListedDrill, ApiError> {
   const runnables = catalogue.read().drills.flatMap(({ drill, origin }) => {
-    // A Kafka or HDFS workload would reveal the drill.
-    if (isApplication(drill.workload.profile)) return [];
+    // A Kafka or HDFS workload would reveal the drill, and so would the approval of a command.
+    if (isApplication(drill.workload.profile) || drill.application !== undefined) return [];
     const runnable = runnableDrill(drill, engine);
     return runnable.ok && (level ?? drill.level) === drill.level ? [{ drill: runnable.value, origin }] : [];
   });

@@ -1,9 +1,10 @@
 /** Brings a drill's new ensemble to the point at which its clients are running. */
 
-import { createCommandInvoker } from '#app/execute.ts';
+import { createCommandInvoker, type InvokeCommand } from '#app/execute.ts';
 import type { RunningInstance } from '#app/instance.ts';
 import { ok } from '#base/result.ts';
 import type { Drill } from '#drills/drill-file.ts';
+import { claimedRoots } from '#drills/drill-tree.ts';
 import { apiErrorText } from '#drills/localize.ts';
 import { resolveVariables } from '#drills/variables.ts';
 import type { DisplayText } from '#i18n/message.ts';
@@ -11,6 +12,7 @@ import { drillMessages } from '#i18n/messages/drill.en.ts';
 import { treeRoot } from './end-state/tree-harm.ts';
 import { executeInDrill } from './execute-in-drill.ts';
 import { electFirstLeader } from './first-leader.ts';
+import { createMissing, importTree } from './prepare-tree.ts';
 import type { RunClock } from './run-clock.ts';
 
 /** Covers ensemble and workload startup on a machine that may be running other drills. */
@@ -77,14 +79,39 @@ export async function startWorkload(drill: Drill, context: StartupContext): Prom
     const copy = { file: context.treeFile, path: treeRoot, credential: settings.copyCredential };
     const imported = await backups.restorer.importCopy(copy);
     if (!imported.ok) return apiErrorText(imported.error);
-    deadlineMs = clock.nowMs() + startupTimeoutMs;
   }
+  const imported = isOver() ? ok(null) : await importTree(drill, instance.supervisor, send);
+  if (!imported.ok) return apiErrorText(imported.error);
+  deadlineMs = clock.nowMs() + startupTimeoutMs;
   context.onEnsembleReady();
+  return startClients(drill, { ...context, send, isTimedOut });
+}
+
+/** The workload takes the first free name for its root, so the roots of the preparation exist until it has one. */
+async function startClients(
+  drill: Drill,
+  {
+    send,
+    isOver,
+    isTimedOut,
+    wait,
+    instance,
+  }: StartupContext & { readonly send: InvokeCommand; isTimedOut(): boolean },
+): Promise<DisplayText | null> {
+  const canWrite = instance.supervisor.view().leader !== null && !isOver();
+  const reserved = await createMissing(send, canWrite ? claimedRoots(drill) : []);
+  if (!reserved.ok) return apiErrorText(reserved.error);
   while (!isOver()) {
     const started = await send('workload.start', drill.workload);
     if (started.ok) break;
     if (isTimedOut()) return apiErrorText(started.error);
     await wait();
+  }
+  const isStarting = () => instance.supervisor.workload.view().state === 'starting';
+  while (reserved.value.length > 0 && isStarting() && !isOver() && !isTimedOut()) await wait();
+  for (const path of isOver() ? [] : reserved.value) {
+    const deleted = await send('znode.delete', { path, version: -1 });
+    if (!deleted.ok) return apiErrorText(deleted.error);
   }
   return null;
 }

@@ -1,8 +1,9 @@
 /** Reads znodes for probes through a dedicated session, with a `sync` before each path. */
-import { createHash } from 'node:crypto';
+import { childPathOf } from '#base/path.ts';
 import { decodeUtf8 } from '#base/utf8.ts';
 import { createZkClient, type ZkClient } from '#client/client.ts';
 import { LocalizedError } from '#i18n/error.ts';
+import { fingerprint } from './end-state/read-tree.ts';
 
 /** Short, so that a failing ensemble does not delay the next poll. */
 const readTimeoutMs = 1_000;
@@ -10,22 +11,28 @@ const sessionTimeoutMs = 4_000;
 /** Consecutive failures before the client is recreated: a restore may have moved the zxid backwards. */
 const failuresMax = 5;
 /** Maximum number of znodes in one digest. */
-const subtreeMax = 20_000;
+const subtreeMax = 100_000;
+const requestsAtOnceMax = 200;
+
+/** The hash of each value by its path, without ephemeral znodes. It is empty if the root does not exist. */
+export type Subtree = ReadonlyMap<string, string>;
 
 /** Paths that could not be read are absent. */
 export interface ReadZnodes {
   readonly values: ReadonlyMap<string, string | null>;
-  readonly digests: ReadonlyMap<string, string | null>;
+  readonly subtrees: ReadonlyMap<string, Subtree>;
 }
 
 export class ZnodeReader {
   readonly #connect: () => string;
+  readonly #credential: string | null;
   #client: ZkClient | null = null;
   #failures = 0;
   #isClosed = false;
 
-  constructor(options: { readonly connect: () => string }) {
+  constructor(options: { readonly connect: () => string; readonly credential: string | null }) {
     this.#connect = options.connect;
+    this.#credential = options.credential;
   }
 
   async read(required: {
@@ -36,8 +43,7 @@ export class ZnodeReader {
       const data = await readData(client, path);
       return data === null ? null : decodeUtf8(data);
     });
-    const digests = await this.#readEach(required.subtrees, subtreeDigest);
-    return { values, digests };
+    return { values, subtrees: await this.#readEach(required.subtrees, readSubtree) };
   }
 
   /** Also cancels a read in progress. */
@@ -46,11 +52,11 @@ export class ZnodeReader {
     await this.#client?.close();
   }
 
-  async #readEach(
+  async #readEach<Value>(
     paths: readonly string[],
-    read: (client: ZkClient, path: string) => Promise<string | null>,
-  ): Promise<ReadonlyMap<string, string | null>> {
-    const values = new Map<string, string | null>();
+    read: (client: ZkClient, path: string) => Promise<Value>,
+  ): Promise<ReadonlyMap<string, Value>> {
+    const values = new Map<string, Value>();
     for (const path of paths) {
       if (this.#isClosed) break;
       const client = this.#open();
@@ -66,13 +72,17 @@ export class ZnodeReader {
   }
 
   #open(): ZkClient {
-    this.#client ??= createZkClient({
+    if (this.#client !== null) return this.#client;
+    this.#client = createZkClient({
       role: 'console',
       servers: this.#connect(),
       sessionTimeoutMs,
       requestTimeoutMs: readTimeoutMs,
       onExpiry: 'renew',
     });
+    // Without the login, the reads of protected znodes fail, and the client is replaced.
+    if (this.#credential !== null)
+      void this.#client.addAuth({ scheme: 'digest', credential: Buffer.from(this.#credential) });
     return this.#client;
   }
 
@@ -100,20 +110,18 @@ async function readData(client: ZkClient, path: string): Promise<Uint8Array | nu
   throw new ReadError(read.error.what);
 }
 
-/** Hashes the paths and values of a subtree, but not versions or timestamps. Null if it does not exist. */
-async function subtreeDigest(client: ZkClient, path: string): Promise<string | null> {
-  const hash = createHash('sha256');
-  const pending = [path];
-  for (let count = 0; pending.length > 0 && count < subtreeMax; count += 1) {
-    const next = pending.pop() ?? path;
-    const data = await readData(client, next);
-    if (data === null && next === path) return null;
-    if (data === null) continue;
-    hash.update(`${next}\0${data.length}\0`).update(data);
-    const children = await client.getChildren(next);
-    if (!children.ok && children.error.code !== 'noNode') throw new ReadError(children.error.what);
-    const names = children.ok ? [...children.value].sort() : [];
-    pending.push(...names.map((name) => `${next === '/' ? '' : next}/${name}`));
-  }
-  return hash.digest('hex');
+async function readSubtree(client: ZkClient, root: string): Promise<Subtree> {
+  const subtree = new Map<string, string>();
+  const pending = [root];
+  const visit = async (path: string) => {
+    const read = await client.getData(path);
+    const children = read.ok && read.value.stat.numChildren > 0 ? await client.getChildren(path) : null;
+    for (const result of [read, children])
+      if (result?.ok === false && result.error.code !== 'noNode') throw new ReadError(result.error.what);
+    if (read.ok && read.value.stat.ephemeralOwner === 0) subtree.set(path, fingerprint(read.value.data));
+    for (const name of children?.ok ? children.value : []) pending.push(childPathOf(path, name));
+  };
+  while (pending.length > 0 && subtree.size < subtreeMax)
+    await Promise.all(pending.splice(-requestsAtOnceMax).map(visit));
+  return subtree;
 }

@@ -5,6 +5,7 @@ import type { DisplayText } from '#i18n/message.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
 import type { Drill } from '../drill-file.ts';
 import type { MethodStep } from '../drill-steps.ts';
+import { readExport } from '../drill-tree.ts';
 import { durationMs } from '../duration.ts';
 import { listChecks, listScripts, type Path } from '../list-checks.ts';
 import { checkProblems } from './check-problems.ts';
@@ -39,6 +40,7 @@ export function crossFieldProblems(drill: Drill): readonly PathProblem[] {
       ),
     ),
     ...timeProblems(drill),
+    ...treeProblems(drill),
     ...guidanceProblems(drill),
     ...autopilotProblems(drill),
   ];
@@ -150,4 +152,11 @@ function autopilotProblems({ autopilot }: Drill): readonly PathProblem[] {
   if (autopilot === undefined || (autopilot.outcome === 'escalates') === autopilot.steps.length > 0)
     return [];
   return [{ path: ['autopilot', 'outcome'], reason: drillMessages.autopilotStepsMismatch }];
+}
+
+function treeProblems({ tree }: Drill): readonly PathProblem[] {
+  return tree.flatMap((text, index) => {
+    const read = readExport(text);
+    return read.ok ? [] : [{ path: ['tree', index], reason: read.error }];
+  });
 }

@@ -8,7 +8,15 @@ import { nearestFirst, type PathProblem } from './problem.ts';
 
 export function variableProblems(drill: Drill): readonly PathProblem[] {
   const globals = [...Object.keys(drill.roles), ...builtInVariables];
-  const { setup, preparation, operators, autopilot: _autopilot, ...rest } = drill;
+  const {
+    setup,
+    preparation,
+    operators,
+    autopilot: _autopilot,
+    tree: _tree,
+    application: _application,
+    ...rest
+  } = drill;
   const prepared = preparation.flatMap((step) => ('as' in step && step.as !== undefined ? [step.as] : []));
   return [
     ...undefinedVariables(setup, { path: ['setup'], known: [] }),

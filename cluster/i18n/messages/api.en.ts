@@ -11,6 +11,8 @@ export const apiMessages = defineMessages('api', {
   invalidAlias: 'not a member alias such as $victim',
   sessionTimeoutRange: 'the minimum session timeout ({min} ms) exceeds the maximum ({max} ms)',
   invalidZnodePath: 'must be an absolute znode path such as /app/config',
+  invalidApplicationCommand: 'expected one line without invisible characters or long runs of spaces',
+  invalidPlayerName: 'expected a name without invisible characters',
   invalidDrillFileName: 'must be a file name such as my-drill.yaml',
   invalidOperator: 'must be person, none, reference, careless, accepted:NAME, wrong or wrong:NAME',
   tooManyFaults: 'a schedule can inject at most {max} faults',

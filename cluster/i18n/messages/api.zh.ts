@@ -12,6 +12,8 @@ export const api: Translation<typeof apiMessages> = {
   invalidAlias: '不是有效的成员别名（如 $victim）',
   sessionTimeoutRange: '最短会话超时（{min} 毫秒）大于最长会话超时（{max} 毫秒）',
   invalidZnodePath: '必须是 Znode 的绝对路径，例如 /app/config',
+  invalidApplicationCommand: '应为一行文本，且不含不可见字符或大段空格',
+  invalidPlayerName: '应为不含不可见字符的名字',
   invalidDrillFileName: '必须是文件名，例如 my-drill.yaml',
   invalidOperator: '必须是 person、none、reference、careless、accepted:NAME、wrong 或 wrong:NAME',
   tooManyFaults: '一个计划最多注入 {max} 个故障',

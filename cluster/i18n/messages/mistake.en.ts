@@ -12,6 +12,10 @@ export const mistakeMessages = defineMessages('mistake', {
   choseTo: 'chose to {action}',
   triedTo: 'tried to {action}',
   deleteBelow: 'delete znodes under {path}',
+  otherClientDeleted:
+    'At {time} a client outside the drill’s shells, with the session {session}, deleted znodes in {path}.',
+  otherClientChanged:
+    'At {time} a client outside the drill’s shells, with the session {session}, changed {path}.',
   throughClient: '{action} through a client',
   members: { one: 'member {members}', other: 'members {members}' },
   writes: { one: 'this {count} write', other: 'these {count} writes' },

@@ -276,6 +276,7 @@ export const reportMessages = defineMessages('report', {
   rejoinRisk: 'That left {left} of {total} voters, and all writes fail with fewer than {quorum}.',
   serviceIsBack: 'The service is back',
   nothingWasLost: 'Nothing was lost',
+  applicationRecovered: 'The application recovered',
   survivesRestart: 'It survives a restart',
   yes: 'Yes',
   no: 'No',

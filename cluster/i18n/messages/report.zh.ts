@@ -234,6 +234,7 @@ export const report: Translation<typeof reportMessages> = {
   rejoinRisk: '此时 {total} 个投票成员只剩 {left} 个，而少于 {quorum} 个时所有写入都会失败。',
   serviceIsBack: '服务已恢复',
   nothingWasLost: '没有丢失数据',
+  applicationRecovered: '应用已恢复',
   survivesRestart: '经得起重启',
   yes: '是',
   no: '否',

@@ -22,6 +22,7 @@ import type { RequestCounts } from '#features/shared/workload/messages.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { endStateMessages as messages } from '#i18n/messages/end-state.en.ts';
 import { reportMessages } from '#i18n/messages/report.en.ts';
+import type { DrillClients } from '../drill-clients.ts';
 import { findFailingRequests, nextCounts } from './failing-requests.ts';
 import { pathsWithQuota, readTree, type TreeState } from './read-tree.ts';
 import { restartMembers } from './restart-members.ts';
@@ -146,7 +147,10 @@ export class EndStateCheck {
 
   /** Call it before the workload stops, because the workload then deletes its znodes. */
   async checkTree(
-    run: Pick<TreeComparison, 'resolve' | 'recoverableZxid'>,
+    {
+      clients,
+      ...run
+    }: Pick<TreeComparison, 'resolve' | 'recoverableZxid'> & { readonly clients?: DrillClients },
     faults: readonly FaultRecord[] = [],
   ): Promise<Findings> {
     const before = this.#baseline;
@@ -154,7 +158,15 @@ export class EndStateCheck {
     if (!before.ok) return this.#unknownBecause(messages.treeUnknown({ reason: before.error }));
     const after = await this.#withClient((client) => this.#readTree(client));
     if (!after.ok) return this.#unknownBecause(messages.treeUnknown({ reason: after.error }));
-    const compare = (tree: TreeState) => ({ ...run, before: before.value, after: tree, drill: this.#drill });
+    await clients?.catchUp();
+    const others = clients && { others: clients.writes };
+    const compare = (tree: TreeState) => ({
+      ...run,
+      ...others,
+      before: before.value,
+      after: tree,
+      drill: this.#drill,
+    });
     const comparison = compare(after.value);
     const quotas = pathsWithQuota(after.value).filter((path) => !pathsWithQuota(before.value).includes(path));
     const needlessChanges = quotas.map((path) =>

@@ -8,8 +8,10 @@ import { escapeControls } from '#base/command-text.ts';
 import { ancestorsOf, isWithin, nameOf, parentPath } from '#base/path.ts';
 import { openAcl } from '#client/client.ts';
 import { fieldOf } from '#drills/actions/action-context.ts';
+import type { OtherWrites } from '#drills/actions/other-writes.ts';
 import type { Drill } from '#drills/drill-file.ts';
 import type { ScriptStep } from '#drills/drill-steps.ts';
+import { rootOfExport } from '#drills/drill-tree.ts';
 import { solutionsOf } from '#drills/solutions.ts';
 import { znodesOfLoad } from '#engine/fault-injection/load-znodes.ts';
 import type { DisplayText } from '#i18n/message.ts';
@@ -24,6 +26,7 @@ export interface TreeComparison {
   readonly after: TreeState;
   /** Later transactions were lost through the fault. Null if the drill expects no loss. */
   readonly recoverableZxid: string | null;
+  readonly others?: Pick<OtherWrites, 'explains'>;
 }
 
 interface Step {
@@ -53,13 +56,19 @@ export function findTreeHarm(comparison: TreeComparison): readonly DisplayText[]
   const changed: Record<Aspect, string[]> = { existence: [], value: [], acl: [] };
   for (const [path, original] of before) {
     const current = after.get(path);
-    if (current === undefined && isHidden(path)) continue;
+    if ((current === undefined && isHidden(path)) || rules.isWrittenByOthers(path)) continue;
     for (const aspect of differences(original, current))
       if (!rules.mayChange(path, aspect)) changed[aspect].push(path);
   }
   // The clients create all their znodes with the open ACL.
   for (const [path, { acl }] of after)
-    if (!before.has(path) && rules.isOfClients(path) && acl !== aclText(openAcl)) changed.acl.push(path);
+    if (
+      !before.has(path) &&
+      rules.isOfClients(path) &&
+      acl !== aclText(openAcl) &&
+      !rules.isWrittenByOthers(path)
+    )
+      changed.acl.push(path);
   return [
     ...describe(changed.existence, messages.znodesMissing),
     ...describe(changed.value, messages.valuesChanged),
@@ -71,7 +80,8 @@ export function findTreeHarm(comparison: TreeComparison): readonly DisplayText[]
 export function listTreeChanges(comparison: TreeComparison): readonly DisplayText[] {
   const { before, after } = comparison;
   const rules = new ZnodeRules(comparison);
-  const own = [...after].filter(([path]) => !rules.isWrittenByDrill(path));
+  const own = [...after].filter(([path]) => !rules.isWrittenByDrill(path) && !rules.isWrittenByOthers(path));
+  const ownRoots = comparison.drill.tree.map(rootOfExport);
   const show = (text = '') => escapeControls(JSON.stringify(text)).replaceAll('`', "'");
   const changed = own.flatMap(([path, current]) => {
     const original = before.get(path);
@@ -79,6 +89,7 @@ export function listTreeChanges(comparison: TreeComparison): readonly DisplayTex
     if (
       original === undefined ||
       isWithin(path, treeRoot) ||
+      ownRoots.some((root) => isWithin(path, root)) ||
       !differences(original, current).includes('value')
     )
       return [];
@@ -189,6 +200,11 @@ class ZnodeRules {
 
   isOfClients(path: string): boolean {
     return this.#clientRoots.some((root) => isWithin(path, root));
+  }
+
+  isWrittenByOthers(path: string): boolean {
+    const { others, after } = this.#comparison;
+    return others?.explains(path, { isMissing: !after.has(path) }) ?? false;
   }
 
   isWrittenByDrill(path: string): boolean {

@@ -25,6 +25,8 @@ export interface ObservationOptions {
   /** The sessions that are neither recorded nor affected by a fault. */
   readonly exempt: readonly string[];
   isTested(session: ObservedSession): boolean;
+  /** Like `exempt`, for sessions that are opened later. */
+  isForeign?: (session: string) => boolean;
 }
 
 export class Observation {
@@ -38,17 +40,19 @@ export class Observation {
   /** What the round is waiting for. */
   waitingFor: DisplayText | null = null;
   readonly #isTested: ObservationOptions['isTested'];
+  readonly #isForeign: ObservationOptions['isForeign'];
   /** When the latest connection of each session was opened. */
   readonly #openedAtMs = new Map<string, number>();
   #stop: Stop | null;
 
-  constructor({ ensemble, signal, clock, exempt, isTested }: ObservationOptions) {
+  constructor({ ensemble, signal, clock, exempt, isTested, isForeign }: ObservationOptions) {
     this.record = new RunRecord(clock.nowMs());
     this.clock = clock;
     this.exempt = exempt;
     this.ensemble = ensemble;
     this.signal = signal;
     this.#isTested = isTested;
+    this.#isForeign = isForeign;
     for (const { id, connection } of this.#applications) this.#openedAtMs.set(id, connection.openedAtMs);
     this.#stop = ensemble.onTraffic((report) => this.#addTraffic(report));
   }
@@ -94,7 +98,7 @@ export class Observation {
   }
 
   #isRecorded({ id, role }: ObservedSession): boolean {
-    return role === 'application' && !this.exempt.includes(id);
+    return role === 'application' && !this.exempt.includes(id) && !this.#isForeign?.(id);
   }
 
   #addTraffic({ connections, atMs }: TrafficReport): void {

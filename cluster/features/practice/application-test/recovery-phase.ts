@@ -19,9 +19,14 @@ export interface Judgement extends Comparison {
   readonly period: NamedPeriod;
 }
 
+type RecoveryOptions = Pick<
+  RoundOptions,
+  'expectation' | 'fault' | 'application' | 'timeoutMs' | 'startTimeoutMs' | 'acceptsPath' | 'onStarted'
+>;
+
 export async function awaitRecovery(
   observation: Observation,
-  options: RoundOptions,
+  options: RecoveryOptions,
   names: KnownNames,
 ): Tested<Judgement> {
   const { expectation, application, fault, acceptsPath } = options;
@@ -69,7 +74,7 @@ export async function awaitRecovery(
 
 /** The time allowed starts again with each disturbance, and whenever more has come back than before. */
 class Deadline {
-  readonly #options: RoundOptions;
+  readonly #options: RecoveryOptions;
   readonly #waitMs: number;
   /** A client that doubles its pauses can stay away for twice as long as the outage has lasted. */
   readonly #backoffMs: number;
@@ -78,7 +83,7 @@ class Deadline {
   #startingSinceMs: number | null = null;
 
   constructor(
-    options: RoundOptions,
+    options: RecoveryOptions,
     { nowMs, allowedMs, calmMs }: Readonly<Record<'nowMs' | 'allowedMs' | 'calmMs', number>>,
   ) {
     const { fault, expectation, startTimeoutMs } = options;

@@ -18,7 +18,8 @@ const spawnProblems: Readonly<Record<string, string>> = {
 };
 
 export interface ApplicationOptions {
-  readonly command: readonly string[];
+  /** A string is run in a shell. */
+  readonly command: string | readonly string[];
   /** An instance has started once it has printed this text, and this command has then succeeded. */
   readonly readyLine: string | null;
   readonly readyCommand: { readonly command: string; readonly connect: string } | null;
@@ -74,7 +75,10 @@ export class Application {
     if (instance === undefined) return;
     const failed = (failure: unknown) => {
       const problem = spawnProblems[(failure as NodeJS.ErrnoException).code ?? ''] ?? errorText(failure);
-      this.error = applicationTestErrors.cannotStart({ program: this.#options.command[0] ?? '', problem });
+      this.error = applicationTestErrors.cannotStart({
+        program: [this.#options.command].flat()[0] ?? '',
+        problem,
+      });
       instance.phase = 'ended';
     };
     // Node throws some errors of the system call, and emits the others.
@@ -154,7 +158,7 @@ export class Application {
     task.catch((failure) => {
       if (this.#processes.signal.aborted) return;
       this.error = applicationTestErrors.cannotStart({
-        program: this.#options.command[0] ?? '',
+        program: [this.#options.command].flat()[0] ?? '',
         problem: errorText(failure),
       });
     });

@@ -1,0 +1,54 @@
+/**
+ * Decides which differences in the tree are the work of clients other than the player. A write that follows the
+ * fault's own is a repair with another tool, so its result is still judged.
+ */
+import { isWithin } from '#base/path.ts';
+
+export interface Write {
+  readonly path: string;
+  readonly by: 'fault' | 'player' | 'other';
+  readonly session: string | null;
+}
+
+interface PathState {
+  /** Who has written it last. A `repairer` is another client whose writes have directly followed the fault's. */
+  readonly last: Write['by'] | 'repairer';
+  readonly session: string | null;
+  /** Another client was writing it when the fault changed it, so it has no single right value. */
+  readonly wasInUse: boolean;
+  readonly order: number;
+}
+
+/** Further paths are judged like those of the player. */
+const pathsMax = 500_000;
+
+export class OtherWrites {
+  readonly #paths = new Map<string, PathState>();
+  #count = 0;
+
+  /** Takes the writes in the order of the log. */
+  add({ path, by, session }: Write): void {
+    const before = this.#paths.get(path);
+    if (before === undefined && this.#paths.size === pathsMax) return;
+    const wasInUse = (before?.wasInUse ?? false) || (by === 'fault' && before?.last === 'other');
+    const isRepair =
+      by === 'other' &&
+      !wasInUse &&
+      (before?.last === 'fault' || (before?.last === 'repairer' && before.session === session));
+    this.#paths.set(path, { last: isRepair ? 'repairer' : by, session, wasInUse, order: ++this.#count });
+  }
+
+  /** Whether another client accounts for the state of a znode. One that the fault has deleted must still come back. */
+  explains(path: string, { isMissing }: { readonly isMissing: boolean }): boolean {
+    const state = this.#paths.get(path);
+    return state?.last === 'other' || (state?.wasInUse === true && state.last !== 'fault' && !isMissing);
+  }
+
+  /** Whether another client has made the latest write to a subtree. */
+  hasWrittenLast(root: string): boolean {
+    let latest: PathState | undefined;
+    for (const [path, state] of this.#paths)
+      if (state.order > (latest?.order ?? 0) && isWithin(path, root)) latest = state;
+    return latest?.last === 'other' || latest?.last === 'repairer';
+  }
+}

@@ -1,0 +1,111 @@
+/**
+ * Tells the player's sessions from those of other clients, and follows the writes of those. The player is the console,
+ * the CLI and the processes of the drill's shells. A process that Muster cannot identify is another client.
+ */
+import { sep } from 'node:path';
+import { type changePositionAfter, changesListedMax, type TreeChange } from '#api/tree/tree-history.ts';
+import type { Supervisor } from '#app/supervisor.ts';
+import type { Stop } from '#base/scope.ts';
+import { OtherWrites, type Write } from '#drills/actions/other-writes.ts';
+import { readEnvironment } from '#features/practice/client-processes/process-environment.ts';
+
+/** `application` is the drill's own. */
+export type Owner = 'player' | 'application' | 'other';
+
+export class DrillClients {
+  readonly writes = new OtherWrites();
+  readonly close: Stop;
+  readonly #supervisor: Supervisor;
+  readonly #applicationFolder: string;
+  /** By session, for the sessions that are not Muster's own. Null while the process is unknown. */
+  readonly #owners = new Map<string, Owner | null>();
+  readonly #unidentified = new Set<string>();
+  readonly #loads = new Set<string>();
+  #after = '0';
+  #reading: Promise<unknown> = Promise.resolve();
+  /** In wall time. */
+  readonly #injection = { start: Number.POSITIVE_INFINITY, end: Number.POSITIVE_INFINITY };
+
+  constructor(supervisor: Supervisor, applicationFolder: string) {
+    this.#supervisor = supervisor;
+    this.#applicationFolder = applicationFolder;
+    this.close = supervisor.onTraffic(({ connections }) => {
+      for (const { session, role } of connections) {
+        if (role === 'load') this.#loads.add(session);
+        if (role !== 'application' || this.#owners.has(session)) continue;
+        this.#owners.set(session, null);
+        this.#unidentified.add(session);
+      }
+      // The process of a new session is looked up just after the report, and may exit at any time.
+      if (this.#unidentified.size > 0) setImmediate(() => this.#identify());
+    });
+  }
+
+  /** The writes of Muster's own sessions between these two times are the fault. */
+  markInjection(limit: 'start' | 'end'): void {
+    this.#injection[limit] = Date.now();
+  }
+
+  /** Null for a session of Muster itself, and for one whose process is unknown. */
+  ownerOf(session: string): Owner | null {
+    return this.#owners.get(session) ?? null;
+  }
+
+  isOther(session: string | null): boolean {
+    return session !== null && this.#owners.has(session) && this.ownerOf(session) !== 'player';
+  }
+
+  /** Afterwards, `writes` has every write that was acknowledged before the call. */
+  catchUp(): Promise<unknown> {
+    this.#identify();
+    if (![...this.#owners.values()].every((owner) => owner === 'player'))
+      this.#reading = this.#reading.then(() => this.#read());
+    return this.#reading;
+  }
+
+  /** A history that cannot be read excuses no difference. */
+  async #read(): Promise<void> {
+    const { history } = this.#supervisor;
+    const scope = { path: '/', isRecursive: true, count: changesListedMax };
+    const changes: TreeChange[] = [];
+    let upTo: string | undefined;
+    for (let before: ReturnType<typeof changePositionAfter> | null | undefined; before !== null; ) {
+      const page = await history.ask('history.changes', { ...scope, after: this.#after, before });
+      if (!page.ok) return;
+      changes.push(...page.value.changes);
+      upTo ??= page.value.upTo;
+      before = page.value.next;
+    }
+    this.#after = upTo ?? this.#after;
+    for (const change of changes.toReversed()) this.writes.add({ ...change, by: this.#writerOf(change) });
+  }
+
+  #writerOf({ session, atMs }: TreeChange): Write['by'] {
+    if (session === null || this.isOther(session)) return 'other';
+    const { start, end } = this.#injection;
+    const isInjected = atMs >= start && atMs <= end && !this.#owners.has(session);
+    return isInjected || this.#loads.has(session) ? 'fault' : 'player';
+  }
+
+  #identify(): void {
+    const { sessions } = this.#supervisor.accounts.clients;
+    const byPid = new Map<number, Owner | null>();
+    for (const id of this.#unidentified) {
+      const session = sessions.get(id);
+      const pid = session?.client.current.process?.pid;
+      if (pid !== undefined && !byPid.has(pid)) byPid.set(pid, this.#ownerOfProcess(pid));
+      if (pid !== undefined) this.#owners.set(id, byPid.get(pid) ?? null);
+      if (pid !== undefined || session?.end !== null) this.#unidentified.delete(id);
+    }
+  }
+
+  /** The application, the console's terminal and a server's scripts each pass a folder of the run to their children. */
+  #ownerOfProcess(pid: number): Owner | null {
+    const has = readEnvironment(pid);
+    if (has === null) return null;
+    const { dataFolder } = this.#supervisor;
+    if (has('MUSTER_ROUND_DIR', this.#applicationFolder)) return 'application';
+    const isInTerminal = has('MUSTER_DATA', dataFolder) && has('MUSTER_TERMINAL', '');
+    return isInTerminal || has('ZOO_SERVER_DIR', dataFolder + sep) ? 'player' : 'other';
+  }
+}
