@@ -2,6 +2,7 @@
 
 import { type Command, Option } from 'commander';
 import type { DrillBriefing } from '#api/drills/drill-commands.ts';
+import { searchDrills } from '#api/drills/drill-search.ts';
 import type { DrillSummary, PracticeStats } from '#api/drills/drills.ts';
 import { engineNames } from '#api/engine/engines.ts';
 import { quoteArgument } from '#control/console-server/invocation.ts';
@@ -28,7 +29,7 @@ import { fitTable } from '../shared/table.ts';
 import { muster, shown } from '../shared/wording.ts';
 import { textWidth, wrap } from '../shared/wrap.ts';
 import { findDrill, invalidDrillFailure } from './find.ts';
-import { ageText, drillText, earlierFormulaNote, questionText } from './format.ts';
+import { ageText, commandText, drillText, earlierFormulaNote, questionText } from './format.ts';
 
 type ListOptions = FormatOptions & EngineOptions;
 
@@ -40,8 +41,9 @@ export function addCatalogueCommands(drill: Command): void {
   const json = ['--json', 'print one JSON object instead of text'] as const;
   withEngineOptions(drill.command('list'), 'list only the drills and scores of this engine')
     .description('list drills with your last score and last pass')
+    .argument('[words...]', 'list only the drills that teach this, in English or Chinese')
     .option(...json)
-    .addHelpText('after', `\nExample:\n  $ ${muster()} drill list`)
+    .addHelpText('after', `\nExamples:\n  $ ${muster()} drill list\n  $ ${muster()} drill list two disks`)
     .action(list);
   drill
     .command('show')
@@ -66,10 +68,10 @@ export function addCatalogueCommands(drill: Command): void {
     .action(() => printLine(schemaText()));
 }
 
-async function list(options: ListOptions): Promise<void> {
+async function list(words: readonly string[], options: ListOptions): Promise<void> {
   const { drills, broken } = drillCatalogue().read();
   const runs = drillHistory().runs();
-  const summaries = summarizeDrills(drills, { runs, engine: options.engine });
+  const summaries = searchDrills(summarizeDrills(drills, { runs, engine: options.engine }), words.join(' '));
   const onOtherEngines = (options.engine === undefined ? engineNames : [])
     .flatMap((engine) => summarizeDrills(drills, { runs, engine }))
     .filter((summary) => summary.engine !== summary.engines[0] && summary.runs + summary.unassisted.runs > 0);
@@ -86,6 +88,8 @@ async function list(options: ListOptions): Promise<void> {
 
 /** The results in `onOtherEngines` get a row of their own below their drill. */
 function listText(summaries: readonly DrillSummary[], onOtherEngines: readonly DrillSummary[]): string {
+  const [first] = summaries;
+  if (first === undefined) return 'No drill has all of these words.';
   const rows = summaries.flatMap((summary) => [
     [
       summary.id,
@@ -111,7 +115,7 @@ function listText(summaries: readonly DrillSummary[], onOtherEngines: readonly D
     'Scores are your last and your best on the first engine of the row.',
     'If recovery is automatic, the ensemble recovers by itself, but you still submit a diagnosis.',
     ...(summaries.some(({ isEarlierFormula }) => isEarlierFormula) ? [earlierFormulaNote] : []),
-    `Start with \`${muster()} drill run ${summaries[0] === undefined ? 'D01' : runArguments(summaries[0])}\`.`,
+    `Start with \`${muster()} drill run ${runArguments(first)}\`.`,
   ].join('\n');
 }
 
@@ -150,6 +154,7 @@ function briefingText({ summary, briefing, members, hints, spoilers, ...task }: 
     paragraph(drillText(briefing)),
     '',
     paragraph(`${questionText(task)}${hints === 0 ? '' : ` Hints available: ${hints}.`}`),
+    ...(task.command === undefined ? [] : ['', commandText(task.command)]),
     ...(summary.lesson === undefined ? [] : ['', paragraph(`Lesson: ${drillText(summary.lesson)}`)]),
     ...(summary.sources.length === 0 ? [] : ['', 'Based on real incidents:']),
     ...summary.sources.map((line) => wrap(`- ${drillText(line)}`, { width, hang: 2 })),

@@ -41,3 +41,7 @@ export function conditionLines(conditions: readonly SuccessCondition[]): readonl
   const lines = conditions.map(({ text, isMet }) => `  ${isMet ? 'met  ' : 'UNMET'}  ${shown(text)}`);
   return lines.length === 0 ? [] : ['', 'Success conditions:', ...lines];
 }
+
+/** It is not wrapped, because the player approves this exact text. */
+export const commandText = (command: string): string =>
+  `This drill runs a command on this computer, with your rights:\n\n  ${command}`;

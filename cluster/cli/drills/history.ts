@@ -1,4 +1,5 @@
 /** `drill history|report`: shows finished runs. */
+
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { type Command, InvalidArgumentError, Option } from 'commander';
@@ -6,12 +7,13 @@ import type { PastRun } from '#api/drills/drill-report.ts';
 import { currentFormula, headlineOf, isPracticeRun } from '#api/drills/drill-report.ts';
 import { defaultEngine } from '#api/engine/engines.ts';
 import { escapeControls } from '#base/command-text.ts';
+import { ok } from '#base/result.ts';
 import { renderHtmlReport } from '#drills/report/html-report.ts';
 import { reportLabels } from '#drills/report/labels.ts';
 import { renderMarkdownReport } from '#drills/report/markdown-report.ts';
 import { formatUtcDate } from '#drills/time-format.ts';
 import { openInBrowser } from '../ensemble/browser.ts';
-import { drillHistory } from '../shared/instance-context.ts';
+import { drillHistory, drillLibrary } from '../shared/instance-context.ts';
 import {
   exitCodes,
   type FormatOptions,
@@ -20,6 +22,7 @@ import {
   printLine,
   printResult,
   reportFailure,
+  toCliFailure,
 } from '../shared/outcome.ts';
 import { fitTable } from '../shared/table.ts';
 import { cliMessage, muster } from '../shared/wording.ts';
@@ -49,6 +52,7 @@ export function addHistoryCommands(drill: Command): void {
     .command('history')
     .description('list finished runs, newest first, and your progress by kind of failure')
     .argument('[drill]', 'list only runs of this drill')
+    .option('--player <name>', 'show the results that were imported under this name')
     .option('--json', 'print one JSON object instead of text')
     .addHelpText('after', `\nExample:\n  $ ${muster()} drill history D05`)
     .action(history);
@@ -66,19 +70,29 @@ export function addHistoryCommands(drill: Command): void {
     .action(report);
 }
 
-function history(drill: string | undefined, options: FormatOptions): void {
-  const allRuns = drillHistory().runs();
+async function history(
+  drill: string | undefined,
+  options: FormatOptions & { readonly player?: string },
+): Promise<void> {
+  const { sharing } = drillLibrary();
+  const read = options.player === undefined ? ok(drillHistory().runs()) : sharing.runsOf(options.player);
+  const listed = await sharing.players();
+  const players = listed.ok ? listed.value : [];
+  const others = players.length === 0 ? '' : `Imported results, for --player: ${players.join(', ')}.`;
+  if (!read.ok) return reportFailure({ ...toCliFailure(read.error), meaning: others }, formatOf(options));
+  const allRuns = read.value;
   const runs = allRuns.filter(
     (run) => drill === undefined || run.drill.toLowerCase() === drill.toLowerCase(),
   );
-  const skills = readProgress();
+  const skills = readProgress(allRuns);
   const showsProgress = drill === undefined && runs.some(isPracticeRun);
   // The progress is last, because a long list scrolls off the screen.
   const human = [
     historyText(runs.slice(0, maxListedRuns), drill),
-    ...(showsProgress ? [skillsText(skills)] : []),
+    ...(showsProgress ? [skillsText(skills, { isOwn: options.player === undefined })] : []),
+    ...(others !== '' && options.player === undefined ? [others] : []),
   ];
-  printResult(formatOf(options), { human: human.join('\n\n'), json: { runs, skills } });
+  printResult(formatOf(options), { human: human.join('\n\n'), json: { runs, skills, players } });
 }
 
 function historyText(runs: readonly PastRun[], drill: string | undefined): string {

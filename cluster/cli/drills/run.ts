@@ -9,6 +9,7 @@ import { drillOperator, textIn } from '#api/drills/drills.ts';
 import { defaultEngine, engineTitles } from '#api/engine/engines.ts';
 import { durationText } from '#base/duration-text.ts';
 import { fail, ok, type Result } from '#base/result.ts';
+import { quoteArgument } from '#control/console-server/invocation.ts';
 import { commonEngine } from '#drills/engines.ts';
 import { campaignScore } from '#drills/history/campaign.ts';
 import { summarizeDrillRun } from '#drills/history/past-run.ts';
@@ -21,11 +22,12 @@ import { repeatCommand } from '#drills/run/repeat.ts';
 import type { ListedDrill } from '#drills/service/catalogue.ts';
 import { missingSoftwareError } from '#drills/service/drill-instance.ts';
 import type { DrillService, StartedDrillRun } from '#drills/service/drill-service.ts';
+import { savedDrillErrors } from '#i18n/messages/saved-drill.en.ts';
 import { containFailures } from '../ensemble/contain-failures.ts';
 import { type EngineOptions, withEngineOptions } from '../ensemble/engine-options.ts';
 import { type TerminalOption, withTerminalKey, withTerminalOption } from '../ensemble/terminal-option.ts';
 import { drillHistory, drillService, instanceContext } from '../shared/instance-context.ts';
-import { integerParser, parseDuration } from '../shared/option-values.ts';
+import { collect, integerParser, parseDuration } from '../shared/option-values.ts';
 import {
   type CliFailure,
   exitCodes,
@@ -42,7 +44,7 @@ import { cliMessage, muster, ownWords, shown } from '../shared/wording.ts';
 import { textWidth, wrap } from '../shared/wrap.ts';
 import { debriefSummary } from './debrief-text.ts';
 import { selectDrills } from './find.ts';
-import { modeLabel, questionText } from './format.ts';
+import { commandText, modeLabel, questionText } from './format.ts';
 import { LiveTerminal } from './live-terminal.ts';
 import { ProgressPrinter } from './progress-printer.ts';
 import type { RunLine } from './run-line.ts';
@@ -60,6 +62,7 @@ interface RunOptions extends FormatOptions, EngineOptions, TerminalOption {
   readonly hold?: number;
   readonly keep?: boolean;
   readonly tree?: string;
+  readonly approve?: readonly string[];
 }
 
 export function addRunCommand(drill: Command, runLine: RunLine): void {
@@ -92,6 +95,11 @@ export function addRunCommand(drill: Command, runLine: RunLine): void {
       parseDuration,
     )
     .option('--tree <file>', 'import this export file under /rehearsal before the drill starts')
+    .option(
+      '--approve <command>',
+      "approve a drill's application by the exact text of its command; repeatable",
+      collect,
+    )
     .option('--keep', "keep the ensemble's data folder")
     .option('--json', 'print one JSON object after the last run')
     .addHelpText(
@@ -126,6 +134,11 @@ async function runAll(names: readonly string[], context: Context): Promise<void>
       usageFailure(`${treeFile} does not exist.`, cliMessage`Create it with \`muster export\`.`),
       format,
     );
+  const unapproved = drills
+    .map(({ drill }) => drill.application?.command)
+    .find((it) => it && !context.options.approve?.includes(it));
+  if (unapproved !== undefined && context.options.operator !== 'person')
+    return reportFailure(notApproved(unapproved), format);
   const sharedContext = instanceContext(context.options);
   const missing = await missingSoftwareError(commonEngine(drills.map(({ drill }) => drill)), sharedContext);
   if (missing !== null) return reportFailure(toCliFailure(missing), format);
@@ -183,9 +196,19 @@ async function runOne(listed: ListedDrill, context: RunContext): Promise<Result<
     unassisted: options.unassisted,
     surprise: options.surprise === true,
   };
+  const command = listed.drill.application?.command;
+  if (
+    command !== undefined &&
+    !options.approve?.includes(command) &&
+    !(await confirmCommand(command, terminal))
+  ) {
+    terminal?.close();
+    return fail(notApproved(command));
+  }
   if (terminal !== null && !(await confirmStart(request, terminal))) return fail(notStarted);
   const started = await service.startRun({
     ...request,
+    approvedCommand: command,
     operator: options.operator,
     autopilot: options.autopilot === true,
     seed: options.seed ?? null,
@@ -216,6 +239,19 @@ const stoppedEarly: CliFailure = {
   todo: 'Run it again when you are ready.',
   facts: {},
 };
+
+function notApproved(command: string): CliFailure {
+  const todo = `If you trust it, add --approve ${quoteArgument(command)}`;
+  return { ...toCliFailure(savedDrillErrors.notApproved({ command })), todo };
+}
+
+/** Input from a pipe was written before the command was shown, so it approves nothing. */
+async function confirmCommand(command: string, terminal: LiveTerminal | null): Promise<boolean> {
+  if (!terminal?.isInteractive) return false;
+  terminal.print(`${commandText(command)}\n`);
+  terminal.setPrompt('Type approve if you trust it. ');
+  return (await terminal.readLine())?.trim() === 'approve';
+}
 
 const notStarted: CliFailure = {
   exit: exitCodes.refused,

@@ -28,8 +28,7 @@ const reasons: Readonly<Record<Recommendation['reason'], string>> = {
   leastRecent: 'least recent',
 };
 
-export function readProgress(): readonly SkillProgress[] {
-  const runs = drillHistory().runs();
+export function readProgress(runs = drillHistory().runs()): readonly SkillProgress[] {
   return progressBySkill(runs, summarizeDrills(drillCatalogue().read().drills, { runs }), Date.now());
 }
 
@@ -63,7 +62,7 @@ function recommendationLines(skills: readonly SkillProgress[]): readonly string[
   ];
 }
 
-export function skillsText(skills: readonly SkillProgress[]): string {
+export function skillsText(skills: readonly SkillProgress[], { isOwn = true } = {}): string {
   const rows = skills.map(({ skill, recent, diagnosisMs, earlierDiagnosisMs, next }) => [
     skillNames[skill],
     recent.map(({ total, result }) => `${total}${result === 'failed' ? '!' : ''}`).join(' ') || '-',
@@ -76,6 +75,6 @@ export function skillsText(skills: readonly SkillProgress[]): string {
     table([['kind of failure', 'recent scores', 'time to diagnose', 'practise next'], ...rows]),
     '',
     'The latest score is last, and ! marks a failed run. Times are medians.',
-    ...recommendationLines(skills),
+    ...(isOwn ? recommendationLines(skills) : []),
   ].join('\n');
 }

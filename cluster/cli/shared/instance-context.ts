@@ -14,6 +14,7 @@ import {
 } from '#control/console-server/state-folder.ts';
 import { Catalogue } from '#drills/service/catalogue.ts';
 import { removeOrphanedIncidents } from '#drills/service/drill-incidents.ts';
+import { openLibrary } from '#drills/service/drill-library.ts';
 import type { InstanceContext } from '#drills/service/drill-options.ts';
 import { DrillService } from '#drills/service/drill-service.ts';
 import { drillFolders, drillTreeFile } from '#drills/service/folders.ts';
@@ -110,6 +111,11 @@ export function drillCatalogue(): Catalogue {
 
 export function drillHistory(): DrillHistory {
   return new DrillHistory(drillFolders(hostContext()).history);
+}
+
+export function drillLibrary() {
+  const { campaigns } = drillFolders(hostContext());
+  return openLibrary({ catalogue: drillCatalogue(), history: drillHistory(), campaigns });
 }
 
 export function drillService(common: InstanceContext, treeFile: () => string | null): DrillService {
