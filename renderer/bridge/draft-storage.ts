@@ -30,8 +30,8 @@ export function persistDrafts(store: Store, context: BrowserContext, warn: Warn)
   const scope = new Scope();
   let stopTimer: Stop = () => undefined;
   void restoreDrafts(store, readList(draftsKey, storedDraft, warn));
-  for (const [file, text] of readList(fileDraftsKey, storedFileDraft, warn))
-    store.dispatch({ kind: 'file.edited', file, text });
+  for (const [file, text, version] of readList(fileDraftsKey, storedFileDraft, warn))
+    store.dispatch({ kind: 'file.edited', file, text, version });
   let latest = store.getState();
   const write = () => [writeFileDrafts(latest), writeDrafts(latest.drafts)].every(Boolean);
   scope.add(
@@ -59,7 +59,10 @@ function writeDrafts(drafts: Drafts): boolean {
 }
 
 function writeFileDrafts({ fileDrafts }: AppState): boolean {
-  return writeList(fileDraftsKey, [...fileDrafts]);
+  return writeList(
+    fileDraftsKey,
+    [...fileDrafts].map(([file, { text, version }]) => [file, text, ...(version ? [version] : [])]),
+  );
 }
 
 /** Returns false if the storage quota forced items to be left out; the largest go first. */

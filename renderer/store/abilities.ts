@@ -93,3 +93,7 @@ const unlisted: Readonly<Record<ConsolePurpose, readonly Screen[]>> = {
 
 export const selectUnlistedScreens = (state: AppState): readonly Screen[] =>
   unlisted[state.run.facts?.purpose ?? 'ensemble'];
+
+/** A local ensemble that belongs to neither a drill nor a rehearsal. */
+export const selectIsOwnEnsemble = (state: AppState): boolean =>
+  (state.run.facts?.purpose ?? 'ensemble') === 'ensemble';

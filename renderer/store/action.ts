@@ -109,7 +109,13 @@ export type Action =
     }
   | { readonly kind: 'notice.dismissed'; readonly id: number }
   /** `text` is null when the draft is saved or discarded. */
-  | { readonly kind: 'file.edited'; readonly file: string; readonly text: string | null }
+  | {
+      readonly kind: 'file.edited';
+      readonly file: string;
+      readonly text: string | null;
+      readonly version?: string | undefined;
+    }
+  | { readonly kind: 'file.saved'; readonly file: string; readonly text: string; readonly version: string }
   // Znode tree.
   | { readonly kind: 'directory.expanded'; readonly path: string }
   | { readonly kind: 'directory.collapsed'; readonly path: string }

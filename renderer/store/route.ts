@@ -54,7 +54,12 @@ export type Route =
       /** The engine of the briefing, if it is not the drill's default. */
       readonly engine?: EngineName | undefined;
     }
-  | { readonly screen: 'drills'; readonly part: 'catalogue' | 'history' | 'campaigns' }
+  /** `player` selects imported results in the history. */
+  | {
+      readonly screen: 'drills';
+      readonly part: 'catalogue' | 'history' | 'campaigns';
+      readonly player?: string;
+    }
   /** A custom drill file, or the file list if `file` is null. */
   | { readonly screen: 'drills'; readonly part: 'files'; readonly file: string | null }
   /** `lesson` is a lesson's name or `free`. Null resumes the last one used. `inCourse` selects a page of the course. */
@@ -191,11 +196,16 @@ function engineParameter(search: URLSearchParams): { readonly engine?: EngineNam
 
 function drillsRoute([part, name]: readonly string[]): Extract<Route, { readonly screen: 'drills' }> {
   const screen = 'drills';
-  if (part === 'catalogue' || part === 'history' || part === 'campaigns') return { screen, part };
+  if (part === 'catalogue' || part === 'history' || part === 'campaigns')
+    return { screen, part, ...(name !== undefined && { player: name }) };
   if (part === 'files') return { screen, part, file: name ?? null };
-  return part === 'runs' && name !== undefined
-    ? { screen, drill: null, run: name }
-    : { screen, drill: part ?? null, run: null };
+  if (part === 'runs' && name !== undefined) return { screen, drill: null, run: name };
+  return { screen, drill: (part === 'show' ? name : undefined) ?? part ?? null, run: null };
+}
+
+/** A custom drill can have the name of a page. */
+function drillSegment(drill: string | null): string {
+  return `${drill !== null && 'part' in drillsRoute([drill]) ? '/show' : ''}${pathSegment(drill)}`;
 }
 
 /** The result includes the leading `#`. */
@@ -217,9 +227,9 @@ export function routeHash(route: Route): string {
     }
     case 'drills':
       if ('part' in route)
-        return `#/drills/${route.part}${route.part === 'files' ? pathSegment(route.file) : ''}`;
+        return `#/drills/${route.part}${pathSegment(route.part === 'files' ? route.file : (route.player ?? null))}`;
       return route.run === null
-        ? `#/drills${pathSegment(route.drill)}${query({ mode: route.unassisted ? 'unassisted' : null, engine: route.engine ?? null })}`
+        ? `#/drills${drillSegment(route.drill)}${query({ mode: route.unassisted ? 'unassisted' : null, engine: route.engine ?? null })}`
         : `#/drills/runs${pathSegment(route.run)}${query({ at: route.at ?? null })}`;
     case 'diagnose':
       return `#/diagnose${pathSegment(route.incident ?? null)}${pathSegment(route.tab ?? null)}`;

@@ -1,6 +1,8 @@
 /** Form for naming a new campaign and selecting its drills. */
 
 import type { FormEvent } from 'react';
+import { useState } from 'react';
+import { searchDrills } from '#api/drills/drill-search.ts';
 import type { DrillSummary } from '#api/drills/drills.ts';
 import { defaultEngine } from '#api/engine/engines.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
@@ -25,6 +27,7 @@ export function CampaignForm(props: {
   const [title, setTitle] = useKeptState('campaign title', () => '');
   const [selected, setSelected] = useKeptState<ReadonlySet<string>>('campaign drills', () => new Set());
   const [engine, setEngine] = useKeptState('campaign engine', () => defaultEngine);
+  const [search, setSearch] = useState('');
   const available = props.drills.filter(({ engines }) => engines.includes(engine));
   const drills = available.map(({ id }) => id).filter((id) => selected.has(id));
 
@@ -68,6 +71,14 @@ export function CampaignForm(props: {
       <fieldset>
         <legend className="text-xs font-medium text-ink-2">{t('campaigns.choose')}</legend>
         <p className="mt-1 mb-2 flex flex-wrap gap-2">
+          <TextInput
+            type="search"
+            aria-label={t('campaigns.search')}
+            placeholder={t('campaigns.search')}
+            value={search}
+            onChange={({ target }) => setSearch(target.value)}
+            className="w-56"
+          />
           {[1, 2, 3, 4, 5].map((level) => {
             const ids = available.filter((drill) => drill.level === level).map(({ id }) => id);
             const allSelected = ids.length > 0 && ids.every((id) => selected.has(id));
@@ -84,7 +95,7 @@ export function CampaignForm(props: {
           })}
         </p>
         <ul className="grid grid-cols-[repeat(auto-fill,minmax(16rem,1fr))] gap-x-4 gap-y-1">
-          {available.map(({ id, title: name, level }) => (
+          {searchDrills(available, search).map(({ id, title: name, level }) => (
             <li key={id}>
               <Checkbox
                 checked={selected.has(id)}

@@ -18,6 +18,7 @@ import { useFormats } from '../shared/text/use-formats.ts';
 import { useLocalText } from '../shared/text/use-local-text.ts';
 import { CampaignForm } from './campaign-form.tsx';
 import { EngineTag } from './drill-engine.tsx';
+import { ExportCampaignButton } from './export-campaign-button.tsx';
 
 export function CampaignsSection({
   drills,
@@ -125,6 +126,7 @@ function Campaign({
             {t('campaigns.next', { drill: next.drill })}
           </Button>
         )}
+        <ExportCampaignButton campaign={campaign} drills={drills} />
         <ConfirmButton
           name="drill.deleteCampaign"
           input={{ id: campaign.id }}
@@ -170,7 +172,7 @@ function Row({
           run: row.run,
           engine,
         })}
-        className="grid grid-cols-[3rem_1fr_auto_4rem] items-baseline gap-3 px-4 py-1.5 hover:bg-hover"
+        className="grid grid-cols-[minmax(3rem,auto)_1fr_auto_4rem] items-baseline gap-3 px-4 py-1.5 hover:bg-hover"
       >
         <span className="font-mono text-xs text-ink-3">{row.drill}</span>
         <span className="truncate font-medium">{title === undefined ? '' : localText(title)}</span>

@@ -1,4 +1,5 @@
 /** Filters and sorts the drill catalogue. */
+import { searchDrills, searchText } from '#api/drills/drill-search.ts';
 import type { DrillSummary, PracticeStats } from '#api/drills/drills.ts';
 import { freshDaysMax } from '#api/drills/skills.ts';
 import type { EngineName } from '#api/engine/engines.ts';
@@ -58,13 +59,11 @@ export function filterDrills(
   filter: CatalogueFilter,
   nowMs: number,
 ): readonly DrillSummary[] {
-  const words = filter.search.toLowerCase().split(/\s+/).filter(Boolean);
-  return drills
+  return searchDrills(drills, filter.search)
     .filter((drill) => filter.mode === null || drill.mode === filter.mode)
     .filter((drill) => filter.engine === null || drill.engines.includes(filter.engine))
     .filter((drill) => filter.level === null || drill.level === filter.level)
     .filter((drill) => !filter.onlyStale || lastPassAge(inEitherMode(drill), nowMs).isStale)
-    .filter((drill) => words.every((word) => searchText(drill).includes(word)))
     .toSorted(comparators[filter.order]);
 }
 
@@ -80,13 +79,6 @@ const comparators: Readonly<Record<CatalogueOrder, Comparator>> = {
   weakest: (a, b) => (inEitherMode(a).lastScore ?? -1) - (inEitherMode(b).lastScore ?? -1) || byLevel(a, b),
   title: (a, b) => searchText(a).localeCompare(searchText(b)),
 };
-
-function searchText({ id, title, sources, keywords = '' }: DrillSummary): string {
-  return [title, ...sources, keywords, id]
-    .map((text) => (typeof text === 'string' ? text : `${text.en} ${text.zh}`))
-    .join(' ')
-    .toLowerCase();
-}
 
 /** The route to a drill's briefing on the engine of its summary. */
 export function briefingRoute({ id, engine, engines }: DrillSummary) {

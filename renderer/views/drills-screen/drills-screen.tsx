@@ -25,7 +25,7 @@ export function DrillsScreen() {
   if ('part' in route) {
     if (route.part === 'files') return <FilesPage file={route.file} />;
     return route.part === 'history' ? (
-      <HistoryPage />
+      <HistoryPage key={route.player} player={route.player} />
     ) : (
       <CataloguePage showsCampaigns={route.part === 'campaigns'} />
     );

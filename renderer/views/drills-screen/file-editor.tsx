@@ -1,5 +1,7 @@
 /** YAML editor for a custom drill, with live validation. */
+
 import { useCallback, useEffect, useMemo, useState } from 'react';
+import type { CommandOutput } from '#api/commands.ts';
 import type { DrillProblem } from '#api/drills/drill-authoring.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { useSelect } from '#renderer/store/store-context.tsx';
@@ -20,34 +22,38 @@ const validateDebounceMs = 300;
 
 export function FileEditor({
   file,
+  id,
   onFilesChanged,
 }: {
   readonly file: string;
+  /** That of the saved drill, if it is valid. */
+  readonly id: string | null;
   readonly onFilesChanged: () => void;
 }) {
   const t = useTranslate();
   const { query } = useQuery('drill.source', { file });
-  const savedText = query.last?.value.text ?? null;
-  if (savedText === null)
+  const saved = query.last?.value;
+  if (saved === undefined)
     return query.kind === 'failed' ? (
       <Message kind="failed" title={t('files.readFailed')} detail={<FailureText failure={query.failure} />} />
     ) : (
       <Message kind="waiting" title={t('drills.loading')} />
     );
-  return <OpenFile file={file} savedText={savedText} onFilesChanged={onFilesChanged} />;
+  return <OpenFile file={file} id={id} saved={saved} onFilesChanged={onFilesChanged} />;
 }
 
 function OpenFile(props: {
   readonly file: string;
-  readonly savedText: string;
+  readonly id: string | null;
+  readonly saved: CommandOutput<'drill.source'>;
   readonly onFilesChanged: () => void;
 }) {
-  const { file, savedText } = props;
+  const { file, saved } = props;
   const t = useTranslate();
   const localText = useLocalText();
   const { dispatch, navigate, read } = useOperations();
   const draft = useSelect((state) => state.fileDrafts.get(file) ?? null);
-  const text = draft ?? savedText;
+  const text = draft?.text ?? saved.text;
   const problems = useProblems(file, text);
   const phrases = useEditorPhrases();
   const [cursor, setCursor] = useState<{ readonly line: number; readonly column: number } | null>(null);
@@ -58,19 +64,25 @@ function OpenFile(props: {
     [problems, localText],
   );
 
-  async function saveDraft(): Promise<boolean> {
-    const saved = await save.send({ file, text, replace: true });
-    if (!saved.ok) return false;
+  /** Returns the id of a valid drill. */
+  async function saveDraft(): Promise<string | null> {
+    const written = await save.send({ file, text, replace: true, version: draft?.version ?? saved.version });
+    if (!written.ok) return null;
     await read('drill.source', { file });
-    dispatch({ kind: 'file.edited', file, text: null });
+    dispatch({ kind: 'file.saved', file, text, version: written.value.version });
     props.onFilesChanged();
-    return true;
+    return written.value.id;
   }
 
   async function openBriefing(): Promise<void> {
-    const id = /^id:\s*["']?([\w-]+)/m.exec(text)?.[1];
-    if (id !== undefined && (draft === null || (await saveDraft())))
-      navigate({ screen: 'drills', drill: id, run: null });
+    const id = draft === null ? props.id : await saveDraft();
+    if (id !== null) navigate({ screen: 'drills', drill: id, run: null });
+  }
+
+  function revert(): void {
+    save.clear();
+    dispatch({ kind: 'file.edited', file, text: null });
+    void read('drill.source', { file });
   }
 
   async function deleteFile(): Promise<void> {
@@ -87,7 +99,8 @@ function OpenFile(props: {
         text={text}
         isEdited={draft !== null}
         isValid={problems?.length === 0}
-        onRevert={() => dispatch({ kind: 'file.edited', file, text: null })}
+        isSaving={save.state.kind === 'running'}
+        onRevert={revert}
         onSave={() => void saveDraft()}
         onTry={() => void openBriefing()}
         onDelete={() => void deleteFile()}
@@ -102,7 +115,12 @@ function OpenFile(props: {
         phrases={phrases}
         position={cursor}
         onChange={(value) =>
-          dispatch({ kind: 'file.edited', file, text: value === savedText ? null : value })
+          dispatch({
+            kind: 'file.edited',
+            file,
+            text: value === saved.text && save.state.kind !== 'running' ? null : value,
+            version: saved.version,
+          })
         }
         className="rounded-none border-0"
       />

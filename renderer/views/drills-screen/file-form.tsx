@@ -1,6 +1,8 @@
 /** Form for creating a custom drill from a template. */
+
 import { type FormEvent, useState } from 'react';
 import { drillFileName } from '#api/drills/drill-authoring.ts';
+import { drillTemplate } from '#api/drills/drill-template.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Field, Select, TextInput } from '#renderer/ui/field.tsx';
@@ -8,19 +10,6 @@ import { CommandError } from '../shared/commands/command-error.tsx';
 import { useCommand } from '../shared/commands/use-command.ts';
 import { useQuery } from '../shared/commands/use-query.ts';
 import { useLocalText } from '../shared/text/use-local-text.ts';
-
-function minimalDrill(id: string): string {
-  return `format: 2
-id: ${id}
-title: { en: Unresponsive follower, zh: 跟随者无响应 }
-roles: { victim: follower }
-method:
-  - fault: { kind: pause }
-    target: $victim
-diagnosis:
-  answer: { members: [$victim], cause: processPaused }
-`;
-}
 
 export function FileForm(props: {
   readonly existingFiles: readonly string[];
@@ -47,12 +36,12 @@ export function FileForm(props: {
   async function submit(event: FormEvent): Promise<void> {
     event.preventDefault();
     const id = name.trim();
-    let text = minimalDrill(id);
+    let text = drillTemplate(id);
     if (template !== '') {
       const copied = await source.send({ drill: template });
       if (!copied.ok) return;
       // The copy needs its own ID, because history and scores are keyed by it.
-      text = copied.value.text.replace(/^id: .*$/m, `id: ${id}`);
+      text = copied.value.text.replace(/^id: .*$/m, `id: '${id}'`);
     }
     const saved = await save.send({ file, text, replace: false });
     if (saved.ok) props.onCreated(file);

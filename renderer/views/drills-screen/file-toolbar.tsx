@@ -12,6 +12,7 @@ interface FileToolbarProps {
   readonly text: string;
   readonly isEdited: boolean;
   readonly isValid: boolean;
+  readonly isSaving: boolean;
   readonly onRevert: () => void;
   readonly onSave: () => void;
   readonly onTry: () => void;
@@ -49,7 +50,7 @@ export function FileToolbar(props: FileToolbarProps) {
 function FileActions(props: FileToolbarProps & { readonly onRequestDelete: () => void }) {
   const t = useTranslate();
   const { saveFile } = useOperations();
-  const { file, text, isEdited, isValid } = props;
+  const { file, text, isEdited, isValid, isSaving } = props;
   return (
     <>
       <IconButton changes label={t('files.delete')} onClick={props.onRequestDelete}>
@@ -64,14 +65,19 @@ function FileActions(props: FileToolbarProps & { readonly onRequestDelete: () =>
       <IconButton label={t('files.revert')} disabled={!isEdited} onClick={props.onRevert}>
         <Undo2 size="1rem" aria-hidden />
       </IconButton>
-      <Button changes icon={<Save size="0.875rem" aria-hidden />} disabled={!isEdited} onClick={props.onSave}>
+      <Button
+        changes
+        icon={<Save size="0.875rem" aria-hidden />}
+        disabled={!isEdited || isSaving}
+        onClick={props.onSave}
+      >
         {t('files.save')}
       </Button>
       <Button
         changes
         tone="primary"
         icon={<Play size="0.875rem" aria-hidden />}
-        disabled={!isValid}
+        disabled={!isValid || isSaving}
         onClick={props.onTry}
       >
         {t('files.try')}

@@ -1,17 +1,13 @@
 /** Custom drills page: file list and editor. */
-import { FileUp, Plus } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
-import { drillFileName, drillLengthMax, type UserDrillFile } from '#api/drills/drill-authoring.ts';
-import { readTextFile } from '#renderer/format/text-file.ts';
+import { Plus } from 'lucide-react';
+import { useState } from 'react';
+import type { UserDrillFile } from '#api/drills/drill-authoring.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { routeHash } from '#renderer/store/route.ts';
 import { useSelect } from '#renderer/store/store-context.tsx';
-import { useBlocked } from '#renderer/ui/blocked.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { classNames } from '#renderer/ui/class-names.ts';
 import { Message } from '#renderer/ui/message.tsx';
-import { CommandError } from '../shared/commands/command-error.tsx';
-import { useCommand } from '../shared/commands/use-command.ts';
 import { useQuery } from '../shared/commands/use-query.ts';
 import { useOperations } from '../shared/context/operations-context.tsx';
 import { useLocalText } from '../shared/text/use-local-text.ts';
@@ -23,29 +19,8 @@ export function FilesPage({ file }: { readonly file: string | null }) {
   const t = useTranslate();
   const { navigate } = useOperations();
   const { query, refetch } = useQuery('drill.files', {});
-  const { state, send, reject } = useCommand('drill.save');
-  const isBlocked = useBlocked() !== null;
   const [isCreating, setCreating] = useState(false);
-  const picker = useRef<HTMLInputElement>(null);
   const files = query.last?.value.files ?? [];
-
-  /** Imported files are untrusted. They are validated like any drill and can affect only the drill ensemble. */
-  async function importFiles(uploads: readonly File[]): Promise<void> {
-    if (isBlocked) return;
-    for (const upload of uploads) {
-      const name =
-        drillFileName.safeParse(upload.name).data ?? `${upload.name.replaceAll(/[^\w-]+/g, '-')}.yaml`;
-      const text = await readTextFile(upload, 4 * drillLengthMax);
-      if (!text.ok)
-        return reject({ code: 'invalidInput', what: `Cannot import ${upload.name}: ${text.error}.` });
-      const saved = await send({ file: name, text: text.value, replace: false });
-      if (!saved.ok) return;
-      refetch();
-      navigate({ screen: 'drills', part: 'files', file: name });
-    }
-  }
-
-  useDroppedFiles((dropped) => void importFiles(dropped));
 
   return (
     <div className="flex h-full flex-col">
@@ -64,27 +39,7 @@ export function FilesPage({ file }: { readonly file: string | null }) {
             >
               {t('files.new')}
             </Button>
-            <Button
-              changes
-              icon={<FileUp size="0.875rem" aria-hidden />}
-              onClick={() => picker.current?.click()}
-            >
-              {t('files.import')}
-            </Button>
-            <input
-              ref={picker}
-              type="file"
-              accept=".yaml,.yml"
-              multiple
-              hidden
-              aria-label={t('files.import')}
-              onChange={({ target }) => {
-                void importFiles([...(target.files ?? [])]);
-                target.value = '';
-              }}
-            />
           </div>
-          <CommandError state={state} className="px-3 pb-2 text-xs" />
           <ul>
             {files.map((entry) => (
               <FileRow key={entry.file} file={entry} isOpen={entry.file === file} />
@@ -113,7 +68,12 @@ export function FilesPage({ file }: { readonly file: string | null }) {
               </Button>
             </Message>
           ) : (
-            <FileEditor key={file} file={file} onFilesChanged={refetch} />
+            <FileEditor
+              key={file}
+              file={file}
+              id={files.find((entry) => entry.file === file)?.drill?.id ?? null}
+              onFilesChanged={refetch}
+            />
           )}
         </div>
       </div>
@@ -148,25 +108,4 @@ function FileRow({ file, isOpen }: { readonly file: UserDrillFile; readonly isOp
       </a>
     </li>
   );
-}
-
-/** Handles files dropped anywhere in the window. */
-function useDroppedFiles(onDrop: (files: readonly File[]) => void): void {
-  const latest = useRef(onDrop);
-  useEffect(() => {
-    latest.current = onDrop;
-  });
-  useEffect(() => {
-    const handleDragOver = (event: DragEvent) => event.preventDefault();
-    const handleDrop = (event: DragEvent) => {
-      event.preventDefault();
-      latest.current([...(event.dataTransfer?.files ?? [])]);
-    };
-    addEventListener('dragover', handleDragOver);
-    addEventListener('drop', handleDrop);
-    return () => {
-      removeEventListener('dragover', handleDragOver);
-      removeEventListener('drop', handleDrop);
-    };
-  }, []);
 }

@@ -20,19 +20,25 @@ import { useLocalText } from '../shared/text/use-local-text.ts';
 import { EngineTag } from './drill-engine.tsx';
 import { DrillsHeader } from './drills-header.tsx';
 import { EarlierFormulaMark } from './earlier-formula-mark.tsx';
+import { PlayerBar } from './player-bar.tsx';
 import { runModeLabel } from './practice-mode.tsx';
 import { operatorText, resultLabels, resultStyles } from './run-labels.ts';
 import { SkillTable } from './skill-table.tsx';
 
-export function HistoryPage() {
+/** With a `player`, it shows imported results, which have no reports. */
+export function HistoryPage({ player }: { readonly player: string | undefined }) {
   const t = useTranslate();
   const { navigate } = useOperations();
-  const { query, refetch } = useQuery('drill.history', { drill: null });
+  const { query, refetch } = useQuery('drill.history', {
+    drill: null,
+    ...(player !== undefined && { player }),
+  });
   const drills = useQuery('drill.list', {}).query.last?.value ?? [];
   const runs = query.last?.value ?? null;
   return (
     <div className="flex h-full flex-col">
       <DrillsHeader current="history" />
+      <PlayerBar player={player} runs={runs ?? []} />
       {runs === null ? (
         query.kind === 'failed' ? (
           <Message kind="failed" title={t('history.failed')} detail={<FailureText failure={query.failure} />}>
@@ -48,7 +54,7 @@ export function HistoryPage() {
           </Button>
         </Message>
       ) : (
-        <History runs={runs} drills={drills} />
+        <History runs={runs} drills={drills} isOwn={player === undefined} />
       )}
     </div>
   );
@@ -57,6 +63,7 @@ export function HistoryPage() {
 interface HistoryProps {
   readonly runs: readonly PastRun[];
   readonly drills: readonly DrillSummary[];
+  readonly isOwn: boolean;
 }
 
 /** Null matches every drill or both modes. */
@@ -65,7 +72,7 @@ interface HistoryFilter {
   readonly unassisted: boolean | null;
 }
 
-function History({ runs, drills }: HistoryProps) {
+function History({ runs, drills, isOwn }: HistoryProps) {
   const t = useTranslate();
   const localText = useLocalText();
   const { navigate } = useOperations();
@@ -82,7 +89,7 @@ function History({ runs, drills }: HistoryProps) {
   const drillIds = [...new Set(runs.map((run) => run.drill))].sort();
   return (
     <>
-      <SkillTable runs={runsInMode} drills={drills} />
+      <SkillTable runs={runsInMode} drills={drills} isOwn={isOwn} />
       <div className="flex shrink-0 flex-wrap items-center gap-3 border-y border-line bg-surface px-3 py-2">
         <Select
           aria-label={t('history.drill')}
@@ -113,7 +120,7 @@ function History({ runs, drills }: HistoryProps) {
             setFilter({ ...filter, unassisted: mode === 'all' ? null : mode === 'unassisted' })
           }
         />
-        <Switch label={t('history.manualOnly')} on={manualOnly} onChange={setManualOnly} />
+        {isOwn && <Switch label={t('history.manualOnly')} on={manualOnly} onChange={setManualOnly} />}
         <span role="status" className="ml-auto text-ink-3">
           {t('history.count', { shown: visibleRuns.length, total: runs.length })}
         </span>
@@ -125,7 +132,7 @@ function History({ runs, drills }: HistoryProps) {
           rows={visibleRuns}
           keyOf={({ run }) => run}
           sorting={{ column: 'when', descending: true }}
-          onOpen={({ run }) => navigate({ screen: 'drills', drill: null, run })}
+          {...(isOwn && { onOpen: ({ run }: PastRun) => navigate({ screen: 'drills', drill: null, run }) })}
           empty={<Message kind="empty" title={t('history.noMatch')} />}
         />
       </div>

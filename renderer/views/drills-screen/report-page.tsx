@@ -154,6 +154,14 @@ function RerunButton(props: { readonly options: RunOptions; readonly isPrimary: 
   const surprise = surpriseSeed === undefined ? {} : { drill: null, seed: surpriseSeed };
   const t = useTranslate();
   const { state, start, isStarting, isBusy } = useStartDrill();
+  const { navigate } = useOperations();
+  const { drill, engine, unassisted } = options;
+  const briefing = useQuery('drill.show', { drill, engine, spoilers: false, unassisted }).query.last?.value;
+  // A command is approved in the briefing.
+  const rerun = () =>
+    briefing?.command === undefined
+      ? void start({ ...options, ...surprise, holdMs: null })
+      : navigate({ screen: 'drills', drill, run: null, engine, unassisted });
   return (
     <>
       {state.kind === 'failed' && (
@@ -166,7 +174,7 @@ function RerunButton(props: { readonly options: RunOptions; readonly isPrimary: 
         {...(props.isPrimary && { tone: 'primary' })}
         icon={<RotateCcw size="0.875rem" aria-hidden />}
         disabled={isStarting || isBusy}
-        onClick={() => void start({ ...options, ...surprise, holdMs: null })}
+        onClick={rerun}
       >
         {t(
           state.kind === 'running'

@@ -33,6 +33,8 @@ export function recommendationRoute({ drill, engine, unassisted }: Omit<Recommen
 export function SkillTable(props: {
   readonly runs: readonly PastRun[];
   readonly drills: readonly DrillSummary[];
+  /** Imported results have no reports. */
+  readonly isOwn: boolean;
 }) {
   const t = useTranslate();
   const skills = progressBySkill(props.runs, props.drills, useSelect(selectNow));
@@ -58,7 +60,7 @@ export function SkillTable(props: {
         </thead>
         <tbody>
           {skills.map((progress) => (
-            <SkillRow key={progress.skill} progress={progress} drills={props.drills} />
+            <SkillRow key={progress.skill} progress={progress} drills={props.drills} isOwn={props.isOwn} />
           ))}
         </tbody>
       </table>
@@ -66,7 +68,11 @@ export function SkillTable(props: {
   );
 }
 
-function SkillRow(props: { readonly progress: SkillProgress; readonly drills: readonly DrillSummary[] }) {
+function SkillRow(props: {
+  readonly progress: SkillProgress;
+  readonly drills: readonly DrillSummary[];
+  readonly isOwn: boolean;
+}) {
   const t = useTranslate();
   const localText = useLocalText();
   const { duration } = useFormats();
@@ -80,7 +86,7 @@ function SkillRow(props: { readonly progress: SkillProgress; readonly drills: re
         <span className="flex items-center gap-1">
           {recent.length === 0 && <span className="text-ink-3">{t('skills.none')}</span>}
           {recent.map((run) => (
-            <RecentResult key={run.run} run={run} />
+            <RecentResult key={run.run} run={run} isOwn={props.isOwn} />
           ))}
         </span>
       </td>
@@ -109,15 +115,18 @@ function SkillRow(props: { readonly progress: SkillProgress; readonly drills: re
   );
 }
 
-/** Links to the report. The icon keeps the result recognizable without colour. */
-function RecentResult({ run }: { readonly run: PastRun }) {
+/** Links to the report, or else to the drill. The icon keeps the result recognizable without colour. */
+function RecentResult({ run, isOwn }: { readonly run: PastRun; readonly isOwn: boolean }) {
   const t = useTranslate();
   const { dateTime } = useFormats();
   const { tone, icon: Icon } = resultStyles[headlineOf(run)];
   const label = `${run.drill}, ${t(resultLabels[headlineOf(run)])}, ${run.total}`;
   return (
     <a
-      href={routeHash({ screen: 'drills', drill: null, run: run.run })}
+      href={routeHash({
+        screen: 'drills',
+        ...(isOwn ? { drill: null, run: run.run } : { drill: run.drill, run: null }),
+      })}
       aria-label={label}
       title={`${label}, ${dateTime(run.startedAtMs)}`}
       className="flex h-6 items-center rounded"

@@ -5,6 +5,7 @@ import { type FormEvent, type ReactNode, useId, useState } from 'react';
 import type { DrillBriefing } from '#api/drills/drill-commands.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
+import { Checkbox } from '#renderer/ui/checkbox.tsx';
 import { Field, Select, TextInput } from '#renderer/ui/field.tsx';
 import { Panel } from '#renderer/ui/panel.tsx';
 import { ProgressBar } from '#renderer/ui/progress-bar.tsx';
@@ -109,7 +110,9 @@ function StartForm({ briefing, unassisted }: StartProps) {
   const [autopilot, setAutopilot] = useState(false);
   const [seed, setSeed] = useState('');
   const [hold, setHold] = useState<number | null>(null);
+  const [approved, setApproved] = useState<string | undefined>();
   const { id: drill, engine } = briefing.summary;
+  const { command } = briefing;
 
   function submit(event: FormEvent): void {
     event.preventDefault();
@@ -117,6 +120,7 @@ function StartForm({ briefing, unassisted }: StartProps) {
       drill,
       engine,
       unassisted,
+      approvedCommand: approved,
       ...(unassisted ? { operator: 'person', autopilot: false } : { operator, autopilot }),
       seed: seed.trim() === '' ? null : seed.trim(),
       holdMs: hold === null ? null : hold * 1_000,
@@ -149,13 +153,14 @@ function StartForm({ briefing, unassisted }: StartProps) {
           </div>
         )}
       </MoreOptions>
+      {command !== undefined && <Approval command={command} approved={approved} onChange={setApproved} />}
       <Button
         changes
         type="submit"
         tone="primary"
         className="h-9"
         icon={<Play size="0.875rem" aria-hidden />}
-        disabled={isStarting || isBusy}
+        disabled={isStarting || isBusy || (command !== undefined && approved !== command)}
       >
         {t('start.start')}
       </Button>
@@ -169,6 +174,32 @@ function StartForm({ briefing, unassisted }: StartProps) {
       <CommandError state={state} />
       <p className="text-xs text-ink-3">{t('start.note')}</p>
     </form>
+  );
+}
+
+/** The approval is the text that was shown, so it does not apply to a command that has changed since. */
+function Approval(props: {
+  readonly command: string;
+  readonly approved: string | undefined;
+  readonly onChange: (approved: string | undefined) => void;
+}) {
+  const t = useTranslate();
+  const { command } = props;
+  return (
+    <div className="flex flex-col gap-1.5 rounded-md bg-warn-soft p-2">
+      <p>{t('start.command')}</p>
+      <code
+        dir="ltr"
+        className="rounded bg-surface p-1.5 font-mono text-xs break-all whitespace-pre-wrap [unicode-bidi:bidi-override]"
+      >
+        {command}
+      </code>
+      <Checkbox
+        label={t('start.approve')}
+        checked={props.approved === command}
+        onChange={(isApproved) => props.onChange(isApproved ? command : undefined)}
+      />
+    </div>
   );
 }
 

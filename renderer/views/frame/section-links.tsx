@@ -1,4 +1,5 @@
 /** The tabs of a screen. They are links, because each has its own route. */
+import type { ReactNode } from 'react';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import type { LabelKey } from '#renderer/i18n/translate.ts';
 import { type Route, routeHash } from '#renderer/store/route.ts';
@@ -10,6 +11,7 @@ import { useDestinations } from './use-navigation.ts';
 export function SectionLinks(props: {
   readonly label: string;
   readonly links: readonly { readonly label: LabelKey; readonly route: Route; readonly isCurrent: boolean }[];
+  readonly action?: ReactNode;
 }) {
   const t = useTranslate();
   return (
@@ -27,6 +29,7 @@ export function SectionLinks(props: {
           {t(label)}
         </a>
       ))}
+      {props.action && <div className="ml-auto flex items-center">{props.action}</div>}
     </nav>
   );
 }

@@ -96,6 +96,8 @@ export function disabledReason(
   if (action === 'isolate' && ensemble.members.length === 1) return t('refusal.alone');
   if (action === 'start' && (member.membership === 'lost' || member.membership === 'creating'))
     return t('refusal.noDirectory');
+  // A drill hides its pause, so the member appears to be up.
+  if (action === 'resume' && isDrill && kind === 'up') return null;
   if (when !== null && !when.includes(kind))
     return t('refusal.state', {
       state: t(kind === 'up' ? 'process.up' : conditionLabels[conditionOf(member, null)]),

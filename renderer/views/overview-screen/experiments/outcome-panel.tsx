@@ -13,6 +13,7 @@ import { AccountFrame, AccountLinks } from '../../shared/account/account-frame.t
 import { AccountSummary } from '../../shared/account/account-summary.tsx';
 import { useFailures } from '../../shared/commands/use-failures.ts';
 import { useNextStep } from '../../shared/next-step/use-next-step.ts';
+import { SaveDrillButton } from '../../shared/save-drill/save-drill-button.tsx';
 import { FailureText } from '../../shared/text/failure-text.tsx';
 import type { FailureTimeline } from '../../shared/timeline/use-timeline.ts';
 import { CourseLink } from './course-link.tsx';
@@ -57,6 +58,7 @@ export function OutcomePanel(props: {
               {t('account.details')}
             </Button>
             <StepThroughButton run={null} failures={failures} first={shown.id} />
+            {shown.account.endedAtMs !== null && <SaveDrillButton failure={shown.id} />}
             {shown.account.hasUndismissedLoss && <DismissButton failure={shown} />}
             {hasOutage && <IncidentOffer isCompact />}
           </>

@@ -17,6 +17,7 @@ import { useFreshQuery } from '../../shared/commands/use-fresh-query.ts';
 import { useOperations } from '../../shared/context/operations-context.tsx';
 import { useKeptState } from '../../shared/context/use-kept-state.ts';
 import { LostWritesList } from '../../shared/lost-writes/lost-writes-list.tsx';
+import { SaveDrillButton } from '../../shared/save-drill/save-drill-button.tsx';
 import { FailureText } from '../../shared/text/failure-text.tsx';
 import { useFormats } from '../../shared/text/use-formats.ts';
 import { DifferenceCounts, DifferenceView } from './difference-view.tsx';
@@ -211,6 +212,7 @@ function RestoreResult({ outcome, path }: { readonly outcome: RestoreOutcome; re
           {t('restore.view', { path })}
         </a>
       </p>
+      <SaveDrillButton failure={null} />
       <p className="text-ink-2">
         {before === null ? (
           t(outcome.archived === undefined ? 'restore.nothingModified' : 'restore.archived')

@@ -54,7 +54,7 @@ function OpenFile({ savedText, ...props }: FileProps & { readonly savedText: str
   const { member, isRunning } = props;
   const { path, isEditable } = props.file;
   const file = `${props.directory}/${path}`;
-  const draft = useSelect((state) => state.fileDrafts.get(file) ?? null);
+  const draft = useSelect((state) => state.fileDrafts.get(file)?.text ?? null);
   /** The content on disk when the draft was begun. */
   const [baseText, setBaseText] = useState(savedText);
   const write = useCommand('serverFile.write');
