@@ -9,6 +9,7 @@ import { Command, Option } from 'commander';
 import { type EngineName, engineNames } from '#api/engine/engines.ts';
 import { integerParser } from '#cli/shared/option-values.ts';
 import { runRepair } from '../repair-runs/run.ts';
+import { failureKinds, runSavedDrill } from '../repair-runs/saved-drill.ts';
 import { generateScenario, withDisasters } from '../repair-runs/scenario.ts';
 
 const options = new Command('repairs')
@@ -19,6 +20,7 @@ const options = new Command('repairs')
   .option('--seeds <count>', 'the number of consecutive seeds', integerParser({ min: 1 }), 10)
   .addOption(new Option('--engine <name>', 'use this engine, whatever the seed selects').choices(engineNames))
   .option('--disasters', 'lose disks, restore, change the membership or fill the disk in every seed')
+  .option('--drills', 'save each failure as a drill, and play it in another home')
   .addHelpText(
     'after',
     '\nEvery second seed has such disasters, and every third has the autopilot. A seed reproduces the failures, but not their timing. The files of a failed run are kept.',
@@ -29,6 +31,7 @@ const options = new Command('repairs')
     readonly seeds: number;
     readonly engine?: EngineName;
     readonly disasters?: true;
+    readonly drills?: true;
   }>();
 
 for (let seed = options.from; seed < options.from + options.seeds; seed += 1) {
@@ -40,15 +43,16 @@ for (let seed = options.from; seed < options.from + options.seeds; seed += 1) {
     console.log(`  ${((performance.now() - startedMs) / 1_000).toFixed(1)} s: ${line}`);
   const hasAutopilot = seed % 3 === 0;
   const settings = [...scenario.settings, ...(hasAutopilot ? ['with the autopilot'] : [])];
-  const title = `seed ${seed}: ${scenario.engine}, ${scenario.members} members ${settings.join(' ')}`;
+  const kind = options.drills
+    ? failureKinds[seed % failureKinds.length]
+    : `${scenario.members} members ${settings.join(' ')}`;
+  const title = `seed ${seed}: ${scenario.engine}, ${kind}`;
   console.log(title);
   try {
-    await runRepair(scenario, {
-      folder,
-      log,
-      hasAutopilot,
-      program: fileURLToPath(new URL('./muster.js', import.meta.url)),
-    });
+    const run = { folder, log, program: fileURLToPath(new URL('./muster.js', import.meta.url)) };
+    await (options.drills
+      ? runSavedDrill(seed, scenario.engine, run)
+      : runRepair(scenario, { ...run, hasAutopilot }));
     rmSync(folder, { recursive: true, force: true });
     console.log(`PASSED ${title}`);
   } catch (failure) {

@@ -27,7 +27,11 @@ export async function breakEnsemble(
     breakage,
     random,
     witnesses,
-  }: { readonly breakage: Breakage; readonly random: SeededRandom; readonly witnesses: Witnesses },
+  }: {
+    readonly breakage: Breakage;
+    readonly random: SeededRandom;
+    readonly witnesses: Pick<Witnesses, 'freeze'>;
+  },
 ): Promise<{ readonly isApplied: boolean; readonly what: string }> {
   const read = await client.command('ensemble.read', {});
   if (!read.ok) throw new Error(String(read.error.what));

@@ -110,10 +110,10 @@ export async function applyDisaster(disaster: Disaster, site: Site): Promise<voi
 }
 
 /** The leader is the last of the members. */
-async function loseDisks(
+export async function loseDisks(
   { count, lag, hasNewerBackup, isByHand }: Extract<Disaster, { kind: 'loseDisks' }>,
   members: readonly MemberView[],
-  { send }: Site,
+  { send }: Pick<Site, 'send'>,
 ): Promise<void> {
   const inject = (fault: object, targets: readonly MemberView[]) =>
     send('fault.inject', faultRequest.parse({ fault, target: targets.map(({ id }) => id).join() }));

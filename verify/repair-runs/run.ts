@@ -1,107 +1,30 @@
 /** Breaks an ensemble, takes only the steps that Muster offers, and compares the accounts with what really happened. */
 
-import { execFile, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { createInterface } from 'node:readline';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { promisify } from 'node:util';
-import type { CommandInput, CommandName, CommandOutput } from '#api/commands.ts';
 import type { MemberView } from '#api/ensemble/ensemble.ts';
 import type { DataChange, FailureAccount } from '#api/history/accounts.ts';
 import type { TimeRange } from '#api/history/timeline.ts';
-import type { NextStep } from '#api/recovery/next-step.ts';
 import { workloadRequest } from '#api/workload/workload.ts';
-import { shellQuote } from '#base/command-text.ts';
 import { majorityOf } from '#base/majority.ts';
 import { createSeededRandom } from '#base/seeded-random.ts';
-import { createPart, createZkClient } from '#client/client.ts';
-import { type ConsoleClient, connectConsole } from '#control/console-server/console-client.ts';
-import { Books, createBooks } from './books.ts';
+import { createZkClient } from '#client/client.ts';
+import { Books } from './books.ts';
 import { breakEnsemble } from './break-ensemble.ts';
 import { compareLosses, FactWatch, openingText } from './compare-account.ts';
-import { measureCatchUp } from './compare-catch-up.ts';
 import { compareClients } from './compare-clients.ts';
 import { compareCounts } from './compare-counts.ts';
 import { compareLanes } from './compare-lanes.ts';
 import { applyDisaster } from './disasters.ts';
+import { createTrees, type Run, type RunOptions, send, withEnsemble } from './ensemble.ts';
+import { repair, stableMs } from './operator.ts';
 import { type Breakage, deletableTree, needsSmallVolume, type Scenario } from './scenario.ts';
 import { startWitnesses, type WitnessEvent, type Witnesses } from './witnesses.ts';
 
-const repairTimeoutMs = 240_000;
-const stepsMax = 30;
-/** The ensemble must stay healthy, and without a step, for this long. */
-const stableMs = 2_500;
-/** How long the operator waits for the autopilot to decide on a step, and to take one that it has announced. */
-const undecidedMsMax = 10_000;
-const announcedMsMax = 90_000;
-
-export interface RunOptions {
-  /** An empty folder, which becomes MUSTER_HOME. */
-  readonly folder: string;
-  /** The built `muster.js`. */
-  readonly program: string;
-  readonly log: (line: string) => void;
-  /** The autopilot is on, and the operator takes only the steps that it leaves. */
-  readonly hasAutopilot?: boolean;
-  /** Replaces the operator, for example with one who presses buttons. Receives the address of the console. */
-  readonly takeStep?: (step: NextStep, address: string) => Promise<void>;
-}
-
-interface Run extends RunOptions {
-  readonly scenario: Scenario;
-  readonly client: ConsoleClient;
-  readonly address: string;
-  /** The file that fills the small volume. */
-  readonly filler: string;
-}
-
 /** Throws if a step fails, the ensemble does not become healthy, or an account is wrong. */
-export async function runRepair(scenario: Scenario, options: RunOptions): Promise<void> {
-  const { engine, members, settings } = scenario;
-  const data = join(options.folder, 'volume', 'data');
-  const flags = ['--no-open', '--json', '--client-port', '0', '--data', data];
-  const args = [options.program, 'up', ...flags, '--engine', engine, '--members', `${members}`, ...settings];
-  const env = { ...process.env, MUSTER_HOME: options.folder };
-  const [file = '', ...rest] = [
-    ...(needsSmallVolume(scenario) ? onSmallVolume(dirname(data)) : []),
-    process.execPath,
-    ...args,
-  ];
-  const instance = spawn(file, rest, { env, stdio: ['ignore', 'pipe', 'inherit'] });
-  const exited = once(instance, 'exit');
-  try {
-    const [line] = await Promise.race([once(createInterface(instance.stdout), 'line'), exited]);
-    const address: string = JSON.parse(line).console;
-    const filler = `/proc/${instance.pid}/root${dirname(data)}/filler`;
-    const [url = '', token = ''] = address.split('#token=');
-    const connected = await connectConsole({ url, token, connectTimeoutMs: 20_000 });
-    if (!connected.ok) throw new Error(connected.error.why);
-    await breakAndRepair({ ...options, scenario, address, filler, client: connected.value }).finally(() =>
-      connected.value.close(),
-    );
-  } finally {
-    instance.kill('SIGTERM');
-    await exited;
-  }
-}
-
-/** The beginning of a command that runs in a mount namespace of its own, with 200 MiB at `folder`. */
-function onSmallVolume(folder: string): readonly string[] {
-  const script = 'mkdir "$0" && mount -t tmpfs -o size=200m volume "$0" && exec "$@"';
-  return ['unshare', '--map-root-user', '--mount', 'sh', '-c', script, folder];
-}
-
-async function send<Name extends CommandName>(
-  { client }: Run,
-  name: Name,
-  input: CommandInput<Name>,
-): Promise<CommandOutput<Name>> {
-  const result = await client.command(name, input);
-  if (!result.ok) throw new Error(`${name} failed: ${result.error.what}`);
-  return result.value;
-}
+export const runRepair = (scenario: Scenario, options: RunOptions): Promise<void> =>
+  withEnsemble(scenario, options, breakAndRepair);
 
 async function breakAndRepair(run: Run): Promise<void> {
   const { scenario, log } = run;
@@ -212,153 +135,6 @@ function damagesData(breakage: Breakage): boolean {
   return ['ignoreFsync', 'deleteFiles', 'tornWrite', 'flipBits', 'disruptApply'].includes(
     breakage.fault.kind,
   );
-}
-
-interface RepairOptions {
-  readonly holdMs: number;
-  readonly books?: Books;
-  /** The position of the choice to take after a permanent quorum loss. */
-  readonly choice?: number;
-  readonly afterFirstStep?: () => Promise<void>;
-}
-
-/** Returns the steps that were taken. */
-async function repair(
-  run: Run,
-  { holdMs, books, choice = 0, afterFirstStep }: RepairOptions,
-): Promise<readonly NextStep[]> {
-  let decided: NextStep | null = null;
-  const taken: NextStep[] = [];
-  let shown = '';
-  let compareCatchUp: (() => Promise<string>) | null = null;
-  let healthySinceMs: number | null = null;
-  let shownSinceMs = 0;
-  for (const untilMs = performance.now() + repairTimeoutMs; performance.now() < untilMs; await sleep(400)) {
-    let step = await send(run, 'recovery.next', {});
-    const { health, change, autopilot, connect } = await send(run, 'ensemble.read', {});
-    const text = `${health.level} [${health.reasons.map(({ kind }) => kind)}] ${step?.title ?? ''}: ${step?.why ?? ''}`;
-    if (text !== shown) shownSinceMs = Date.now();
-    const isLeft =
-      step !== null &&
-      isLeftToOperator(step, {
-        isOn: autopilot.policies.some(({ on }) => on),
-        shownMs: Date.now() - shownSinceMs,
-      });
-    if (text !== shown || isLeft)
-      run.log([text, ...(step?.preview ?? []), step?.autopilot?.text ?? ''].join(' '));
-    shown = text;
-    if (change?.state === 'failed' && taken.some(({ kind }) => kind === 'replace' || kind === 'finishChange'))
-      throw new Error(`the membership change failed: ${change.error?.what}`);
-    healthySinceMs =
-      step === null && health.level === 'healthy' ? (healthySinceMs ?? performance.now()) : null;
-    if (healthySinceMs !== null && performance.now() - healthySinceMs >= holdMs) {
-      if (compareCatchUp !== null) run.log(await compareCatchUp());
-      if (decided !== null) await books?.compare(connect, await listsOf(run, decided));
-      return taken;
-    }
-    if (step?.kind === 'obstacle') await removeObstacle(run, step, Date.now() - shownSinceMs);
-    if (step === null || !isLeft) continue;
-    if (step.lostWrites !== undefined) step = decided = await choose(run, choice);
-    if (step === null) continue;
-    if (step.kind === 'reset') throw new Error('only "Start again" is left');
-    if (taken.push(step) > stepsMax) throw new Error(`${stepsMax} steps did not repair the ensemble`);
-    // The files give the number only if the start is the last thing that happens.
-    const isMeasured =
-      step.kind === 'start' && !run.hasAutopilot && (taken.length > 1 || run.scenario.duringRepair === null);
-    compareCatchUp = isMeasured
-      ? await measureCatchUp((name, input) => send(run, name, input), step.member ?? 0)
-      : null;
-    await (run.takeStep?.(step, run.address) ?? takeStep(run, step)).catch(async (failure: unknown) => {
-      if (!(await isUnforeseenRefusal(run, step))) throw failure;
-      run.log(`member ${step.member} has refused its directory`);
-      compareCatchUp = null;
-    });
-    if (taken.length === 1) await afterFirstStep?.();
-  }
-  throw new Error(`the ensemble is not healthy after ${repairTimeoutMs / 1_000} s`);
-}
-
-/** Null if the state has changed since the next step was read. */
-async function choose(run: Run, position: number): Promise<NextStep | null> {
-  const { choices = [] } = (await send(run, 'recovery.choices', {})) ?? {};
-  const chosen = choices[position] ?? choices[0] ?? null;
-  run.log(
-    `CHOICE ${chosen?.title}, of ${choices.map(({ kind, lostWrites }) => `${kind} (${lostWrites?.count})`)}`,
-  );
-  return chosen;
-}
-
-async function listsOf(run: Run, { kind, lostWrites }: NextStep) {
-  const failures = await send(run, 'account.list', { run: null });
-  const { id = 0 } =
-    failures.findLast(({ account }) => account.summary.writesLost.count !== 0) ?? failures.at(-1) ?? {};
-  const isEmpty = lostWrites?.count === 0;
-  return {
-    [`before the step "${kind}"`]: lostWrites,
-    ...(!isEmpty && { 'of the account': await send(run, 'account.lostWrites', { id }) }),
-  };
-}
-
-/** The only obstacle that the operator can remove is the file that fills the volume. */
-async function removeObstacle(
-  { filler, log }: Run,
-  { title, why }: NextStep,
-  shownMs: number,
-): Promise<void> {
-  if (shownMs > undecidedMsMax) throw new Error(`the repair has ended at "${title}": ${why}`);
-  if (!String(title).startsWith('Free space') || !existsSync(filler)) return;
-  log('the file that fills the volume is removed');
-  rmSync(filler);
-}
-
-/** Throws if the autopilot does not take a step that it has announced. */
-function isLeftToOperator(
-  { calls, autopilot, title }: NextStep,
-  { isOn, shownMs }: { readonly isOn: boolean; readonly shownMs: number },
-): boolean {
-  if (calls.length === 0) return false;
-  if (autopilot === undefined) return !isOn || shownMs > undecidedMsMax;
-  if (autopilot.atMs !== null && shownMs > announcedMsMax)
-    throw new Error(`the autopilot has not taken the step "${title}"`);
-  return autopilot.atMs === null;
-}
-
-/** A start is offered without an inspection, so only the member finds files that were damaged before its exit. */
-async function isUnforeseenRefusal(run: Run, { kind, member }: NextStep): Promise<boolean> {
-  const { engine, breakages, duringRepair } = run.scenario;
-  const wasDamaged = [...breakages, duringRepair].some((it) => it?.kind === 'files');
-  if (kind !== 'start' || engine === 'zookeeper' || !wasDamaged) return false;
-  const { health } = await send(run, 'ensemble.read', {});
-  return (
-    health.level === 'degraded' &&
-    health.reasons.some((it) => it.kind === 'directoryRefused' && it.member === member)
-  );
-}
-
-async function takeStep(run: Run, { calls, kind }: NextStep): Promise<void> {
-  // On ZooKeeper, `recover` exits with 1 if the result is incomplete, as its preview has said.
-  const usesShell = run.scenario.usesShell && !(kind === 'recover' && run.scenario.engine === 'zookeeper');
-  for (const { name, input, command } of calls) {
-    const line = `${shellQuote(process.execPath)} ${shellQuote(run.program)} ${command}`;
-    if (usesShell)
-      await promisify(execFile)('sh', ['-c', line], { env: { ...process.env, MUSTER_HOME: run.folder } });
-    else await send(run, name as CommandName, input as never);
-  }
-}
-
-async function createTrees(servers: string): Promise<void> {
-  const client = createZkClient({ servers });
-  const { path: root, children } = deletableTree;
-  const paths = [
-    '/witness',
-    '/witness/lock',
-    '/ledger',
-    root,
-    ...Array.from({ length: children }, (_, i) => `${root}/${i}`),
-  ];
-  const created = await client.multi(paths.map((path) => createPart({ path })));
-  await createBooks(client).finally(() => client.close());
-  if (!created.ok) throw new Error(String(created.error.what));
 }
 
 /** The znode and its children, or nothing if it does not exist. */

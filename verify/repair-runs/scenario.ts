@@ -117,7 +117,7 @@ function drawOverlapping(random: SeededRandom): readonly Breakage[] {
   return random.pick<readonly Breakage[]>([[], [links], [freeze], [links, freeze]]);
 }
 
-function drawBreakage(random: SeededRandom, engine: EngineName): Breakage {
+export function drawBreakage(random: SeededRandom, engine: EngineName): Breakage {
   const target = random.pick(targets);
   if (random.chance(0.1)) return { kind: 'signal', target, signal: random.pick(signals) };
   if (random.chance(0.2))
