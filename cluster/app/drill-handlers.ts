@@ -22,6 +22,7 @@ export function drillHandlers(drills: ConsoleDrills, source: FailureSource) {
     'drill.delete': (input) => drills.files.remove(input),
     'drill.draft': (input) => drills.authoring.draft(input, source),
     'drill.saveFailure': (input) => drills.authoring.save(input, source),
+    'drill.test': (input) => drills.test(input),
     'drill.import': (input) => drills.sharing.import(input),
     'drill.players': () => drills.sharing.players(),
     'drill.deletePlayer': (input) => drills.sharing.deletePlayer(input),

@@ -5,7 +5,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { textIn } from '#api/drills/drills.ts';
-import type { SavedDrill } from '#api/drills/saved-drills.ts';
+import type { DrillTest, SavedDrill } from '#api/drills/saved-drills.ts';
 import type { EngineName } from '#api/engine/engines.ts';
 import { restoreRequest } from '#api/recovery/backups.ts';
 import { workloadRequest } from '#api/workload/workload.ts';
@@ -82,7 +82,7 @@ async function author(
       kind === 'pair' ? ['follower', 'leader'] : [random.pick(['follower', 'leader'])],
     );
   const steps = await repair(run, { holdMs: stableMs });
-  const saved = await muster<SavedDrill>(run, [
+  const saved = await muster<SavedDrill & DrillTest>(run, [
     'drill',
     'save',
     '--title',

@@ -380,4 +380,28 @@ export const bugs = [
     ],
     tests: ['cluster/engine/replica/admin/transfers.test.ts'],
   },
+  {
+    name: 'run-unapproved-command',
+    breaks: 'the command of a drill runs only after the approval of its exact text',
+    edits: [
+      {
+        file: 'cluster/drills/service/approval.ts',
+        original: 'command === approvedCommand',
+        replacement: 'approvedCommand !== undefined',
+      },
+    ],
+    tests: ['cluster/drills/service/drill-sharing.test.ts'],
+  },
+  {
+    name: 'approve-with-token',
+    breaks: 'the token of a console cannot approve a command',
+    edits: [
+      {
+        file: 'cluster/drills/service/approval.ts',
+        original: 'authorizeHosts(terminal, approval.key).ok',
+        replacement: 'terminal !== undefined',
+      },
+    ],
+    tests: ['cluster/drills/service/drill-sharing.test.ts'],
+  },
 ];

@@ -64,4 +64,16 @@ export const bugs = [
     ],
     tests: ['cluster/features/practice/client-processes/find-owners.test.ts'],
   },
+  {
+    name: 'carry-protected-values',
+    breaks: 'a saved drill does not contain protected values',
+    edits: [
+      {
+        file: 'cluster/drills/capture/carried-tree.ts',
+        original: 'znode.isProtected ? empty : znode',
+        replacement: 'znode',
+      },
+    ],
+    tests: ['cluster/drills/capture/write-drill.test.ts'],
+  },
 ];

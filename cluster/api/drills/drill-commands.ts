@@ -19,7 +19,7 @@ import {
   successCondition,
 } from './drills.ts';
 import { incidentCause } from './incident-causes.ts';
-import { savedDrillCommands } from './saved-drills.ts';
+import { approval, savedDrillCommands } from './saved-drills.ts';
 
 export const drillBriefing = z.object({
   summary: drillSummary,
@@ -35,7 +35,7 @@ export const drillBriefing = z.object({
   /** The names of the scripts of other accepted solutions. */
   acceptedWays: z.array(z.string()).optional(),
   hasAutopilot: z.boolean(),
-  /** The shell command of the drill's application, which `drill.start` needs as `approvedCommand`. */
+  /** The shell command of the drill's application, for which `drill.start` needs an `approval`. */
   command: z.string().optional(),
   /** The faults and solutions; null unless requested. */
   spoilers: z
@@ -64,8 +64,7 @@ const drillRequest = z.object({
   autopilot: z.boolean().default(false),
   /** A tutorial then injects its fault only after `drill.begin`. */
   waitsForBegin: z.boolean().optional(),
-  /** The exact text that the player has seen and approved. */
-  approvedCommand: z.string().max(2_000).optional(),
+  approval,
   /** Null picks a random seed. */
   seed: z.string().max(100).nullable().default(null),
   /** How long the success criteria must hold; null uses the drill's value. */

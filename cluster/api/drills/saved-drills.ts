@@ -1,6 +1,8 @@
 /** Schemas and commands that turn a repaired failure of the local ensemble into a drill. */
+
 import { z } from 'zod';
 import { displayText } from '../display-text.ts';
+import { terminalKey } from '../ensemble/terminal.ts';
 import { znodePath } from '../tree/znode.ts';
 import { applicationCommand } from './drill-authoring.ts';
 import { localText } from './drills.ts';
@@ -32,16 +34,23 @@ export type DrillDraft = z.infer<typeof drillDraft>;
 const savedDrill = z.object({
   id: z.string(),
   file: z.string(),
-  /** Its reference solution has been played, and has passed safely. */
-  isReady: z.boolean(),
-  /** That run, and its score. Null if it could not start. */
-  run: z.string().nullable(),
-  score: z.number().nullable(),
-  problems: z.array(localText),
   notCaptured: z.array(displayText),
   subtrees: z.array(z.string()),
 });
 export type SavedDrill = z.infer<typeof savedDrill>;
+
+const drillTest = z.object({
+  /** The reference solution has passed safely. */
+  isReady: z.boolean(),
+  run: z.string(),
+  /** Null if the run was aborted. */
+  score: z.number().nullable(),
+  problems: z.array(localText),
+});
+export type DrillTest = z.infer<typeof drillTest>;
+
+/** The exact command that the player has seen and approved. It runs in a shell, so it needs the terminal's key. */
+export const approval = z.object({ command: z.string().max(2_000), key: terminalKey }).optional();
 
 export const savedDrillCommands = {
   'drill.draft': {
@@ -52,10 +61,10 @@ export const savedDrillCommands = {
     output: drillDraft,
   },
   'drill.saveFailure': {
-    description: 'Saves a repaired failure as a drill, and plays its reference solution once.',
+    description: 'Saves a repaired failure as a drill.',
     access: 'write',
     drill: { isForbiddenToOperators: true, isScored: false },
-    timeoutMinutes: 30,
+    timeoutMinutes: 10,
     input: z.object({
       failure,
       title: z.string().trim().min(1).max(200),
@@ -68,5 +77,13 @@ export const savedDrillCommands = {
       application: applicationCommand.optional(),
     }),
     output: savedDrill,
+  },
+  'drill.test': {
+    description: 'Plays the reference solution of a drill once, and says whether the drill is ready.',
+    access: 'write',
+    drill: { isForbiddenToOperators: true, isScored: false },
+    timeoutMinutes: 30,
+    input: z.object({ drill: z.string().max(100), approval }),
+    output: drillTest,
   },
 } as const;

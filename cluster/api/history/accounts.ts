@@ -172,6 +172,9 @@ const accountFacts = z.object({
         kind: z.enum(['cause', 'election', 'repair', 'data']),
         atMs: z.number(),
         text: displayText,
+        /** The members that a cause has hit, and whether it has paused them. */
+        members: z.array(z.number()).readonly().optional(),
+        isPause: z.boolean().optional(),
         /** Who made a repair. */
         by: repairActor.optional(),
       }),

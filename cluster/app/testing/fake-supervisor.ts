@@ -161,6 +161,7 @@ export const noDrills: ConsoleDrills = {
   files: { list: noDrill, source: noDrill, check: noDrill, save: noDrill, remove: noDrill },
   campaigns: { list: noDrill, begin: noDrill, remove: noDrill },
   sharing: { import: noDrill, players: noDrill, deletePlayer: noDrill },
+  test: noDrill,
   authoring: { draft: noDrill, save: noDrill },
   close: async () => undefined,
 };

@@ -1,15 +1,18 @@
 /** `drill save`: turns a repaired failure of the local ensemble into a drill. */
+
 import { type Command, Option } from 'commander';
 import { causeLabels } from '#api/drills/cause-labels.ts';
 import { type IncidentCause, incidentCause } from '#api/drills/incident-causes.ts';
-import type { DrillDraft, SavedDrill } from '#api/drills/saved-drills.ts';
+import type { DrillDraft, DrillTest, SavedDrill } from '#api/drills/saved-drills.ts';
 import { fail, ok, type Result } from '#base/result.ts';
+import { containFailures } from '../ensemble/contain-failures.ts';
 import {
   type InstanceClient,
   type InstanceOptions,
   withInstance,
   withPracticeOptions,
 } from '../shared/instance-client.ts';
+import { drillService, instanceContext } from '../shared/instance-context.ts';
 import { collect, parsePositiveInteger } from '../shared/option-values.ts';
 import {
   type CliFailure,
@@ -17,10 +20,13 @@ import {
   formatOf,
   printError,
   printResult,
+  toCliFailure,
   usageFailure,
 } from '../shared/outcome.ts';
+import { stopSignals } from '../shared/stop-signals.ts';
 import { table } from '../shared/table.ts';
 import { muster, shown } from '../shared/wording.ts';
+import { findDrill } from './find.ts';
 import { drillText } from './format.ts';
 
 interface SaveOptions extends InstanceOptions {
@@ -33,6 +39,7 @@ interface SaveOptions extends InstanceOptions {
   readonly withProtected?: true;
   readonly application?: string;
   readonly dryRun?: true;
+  readonly zookeeperHome?: string;
 }
 
 export function addSaveCommand(drill: Command): void {
@@ -62,6 +69,7 @@ export function addSaveCommand(drill: Command): void {
       '--application <command>',
       'a shell command that starts your application, with {connect} for the servers',
     )
+    .option('--zookeeper-home <folder>', 'the ZooKeeper installation for the test, as for `drill run`')
     .option('--dry-run', 'show the faults, the repair and the subtrees, and save nothing')
     .addHelpText(
       'after',
@@ -97,9 +105,32 @@ async function save({ send }: InstanceClient, options: SaveOptions): Promise<Res
   };
   const saved = await send('drill.saveFailure', { failure, title, alert, ...choices });
   if (!saved.ok) return saved;
-  if (!saved.value.isReady) process.exitCode = exitCodes.refused;
-  printResult(format, { human: savedText(saved.value), json: { ...saved.value } });
+  const tested = await playReference(saved.value.id, options);
+  if (!tested.ok)
+    return fail({ ...tested.error, meaning: `The drill ${saved.value.id} is saved, but was not tested.` });
+  const result = { ...saved.value, ...tested.value };
+  if (!result.isReady) process.exitCode = exitCodes.refused;
+  printResult(format, { human: savedText(result), json: result });
   return ok(null);
+}
+
+/** It runs in this process, so the application has the folder and the environment of the author's shell. */
+async function playReference(id: string, options: SaveOptions): Promise<Result<DrillTest, CliFailure>> {
+  const found = findDrill(id);
+  if (!found.ok) return found;
+  const context = instanceContext(options);
+  const signals = stopSignals();
+  containFailures();
+  const service = drillService(context, () => null);
+  void signals.requested.then(() => service.close());
+  signals.onForce(() => service.kill());
+  try {
+    const tested = await service.playReference(found.value.drill, options.application);
+    return tested.ok ? tested : fail(toCliFailure(tested.error));
+  } finally {
+    await context.connections.close();
+    signals.release();
+  }
 }
 
 const section = (title: string, lines: readonly string[]) =>
@@ -134,17 +165,18 @@ function draftText(
   ].join('\n');
 }
 
-function savedText({ id, file, isReady, score, run, problems }: SavedDrill): string {
+function savedText({ id, file, isReady, score, run, problems }: SavedDrill & DrillTest): string {
   if (isReady)
     return [
       `The drill ${id} is ready: its reference solution scored ${score} of 100.`,
+      ...problems.map((problem) => `- ${drillText(problem)}`),
       `play   ${muster()} drill run ${id}`,
       `send   ${muster()} drill export ${file} ${id}`,
     ].join('\n');
   return [
     `The drill ${id} is saved, but not ready: its reference solution did not pass.`,
     ...problems.map((problem) => `- ${drillText(problem)}`),
-    ...(run === null ? [] : [`details  ${muster()} drill report ${run} --format text`]),
+    `details  ${muster()} drill report ${run} --format text`,
     `Edit ${file} under Drills in the console, or repeat the failure and save it again.`,
   ].join('\n');
 }

@@ -126,6 +126,7 @@ export interface ConnectionSource {
 export interface ConsoleDrills {
   list(input: CommandInput<'drill.list'>): Outcome<CommandOutput<'drill.list'>>;
   show(input: CommandInput<'drill.show'>): Outcome<CommandOutput<'drill.show'>>;
+  test(input: CommandInput<'drill.test'>): CommandResult<'drill.test'>;
   start(input: CommandInput<'drill.start'>): Outcome<CommandOutput<'drill.start'>>;
   /** Returns the current or last run, if any. */
   read(): DrillRunView | null;

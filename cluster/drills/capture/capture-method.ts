@@ -11,6 +11,7 @@ import { encodeUtf8 } from '#base/utf8.ts';
 import { type DisplayText, termText } from '#i18n/message.ts';
 import { savedDrillMessages as messages } from '#i18n/messages/saved-drill.en.ts';
 import type { ExportedZnode } from '../drill-tree.ts';
+import { localTextOn } from '../localize.ts';
 import type { Cast } from './cast.ts';
 import type { FailureRecord, TreeHarm } from './failure-record.ts';
 import { causeOf } from './fault-causes.ts';
@@ -71,38 +72,53 @@ export function captureMethod(record: FailureRecord, cast: Cast, carried: readon
     if (kind === undefined || !hasCause(atMs, endedAtMs) || isRepair(atMs, endedAtMs)) return [];
     return { ...stepOf(faultSchema.parse({ kind }), [Number(input?.['member'])], atMs), command };
   });
-  const external = record.events.flatMap((event) => {
-    const kind = externalSignal(event);
-    const { member, atMs } = event;
-    if (kind === null || member === null || isRepair(atMs - 1, atMs + 1)) return [];
-    return stepOf(faultSchema.parse({ kind }), [member], atMs);
-  });
-  const written = record.harm.flatMap((harm) => {
-    const steps = harmfulWrites(harm, { carried, leader: String(cast.name(record.leader)) });
-    if (steps.length > writesMax)
-      notCaptured.push(messages.tooManyWrites({ path: harm.root, limit: writesMax }));
-    const { deleted, overwritten, root: path } = harm;
-    const text =
-      deleted.length === 1
-        ? messages.deletesOne({ path: deleted[0] })
-        : deleted.length > 1
-          ? messages.deletesSome({ count: deleted.length, path })
-          : messages.overwrites({ count: overwritten.length, path });
-    return steps
-      .slice(0, writesMax)
-      .map((step): CapturedStep => ({ atMs: harm.atMs, step, text, cause: 'deletedByClient', members: [] }));
-  });
-  const steps: readonly CapturedStep[] = [...injected, ...signalled, ...external, ...written].sort(
-    (a, b) => a.atMs - b.atMs,
+  const known = [...injected, ...signalled];
+  const external = externalSignals(record, known).flatMap(({ kind, member, atMs }) =>
+    isRepair(atMs - 1, atMs + 1) ? [] : stepOf(faultSchema.parse({ kind }), [member], atMs),
   );
-  const [first] = record.account.filter(({ kind }) => kind === 'cause');
-  const startMs = Math.min(
-    steps[0]?.atMs ?? Number.POSITIVE_INFINITY,
-    ...record.faults.map((it) => it.injectedAtMs),
-  );
-  if (first !== undefined && first.atMs < startMs - effectMs)
-    notCaptured.push(messages.unknownCause({ cause: first.text }));
-  return { steps, notCaptured };
+  const written = record.harm.flatMap((harm) => captureHarm(harm, { record, cast, carried, notCaptured }));
+  const steps: readonly CapturedStep[] = [...known, ...external, ...written].sort((a, b) => a.atMs - b.atMs);
+  return { steps, notCaptured: [...notCaptured, ...unexplainedCauses(record, steps)] };
+}
+
+/** A cause that precedes every step, or that has hit a member which no step affects. */
+function unexplainedCauses(
+  { account, faults }: FailureRecord,
+  steps: readonly CapturedStep[],
+): readonly DisplayText[] {
+  const startMs = Math.min(...steps.map(({ atMs }) => atMs), ...faults.map((it) => it.injectedAtMs));
+  const affected = steps.flatMap(({ members }) => members);
+  return account
+    .filter(
+      ({ kind, atMs, members = [] }) =>
+        kind === 'cause' && (atMs < startMs - effectMs || members.some((id) => !affected.includes(id))),
+    )
+    .map(({ text }) => messages.unknownCause({ cause: text }));
+}
+
+function captureHarm(
+  harm: TreeHarm,
+  context: {
+    readonly record: FailureRecord;
+    readonly cast: Cast;
+    readonly carried: readonly ExportedZnode[];
+    readonly notCaptured: DisplayText[];
+  },
+): readonly CapturedStep[] {
+  const { record, cast, carried, notCaptured } = context;
+  const { deleted, overwritten, root: path, atMs } = harm;
+  const steps = harmfulWrites(harm, { carried, leader: String(cast.name(record.leader)) });
+  if (steps.length > writesMax) notCaptured.push(messages.tooManyWrites({ path, limit: writesMax }));
+  const text =
+    deleted.length === 1
+      ? messages.deletesOne({ path: deleted[0] })
+      : deleted.length > 1
+        ? messages.deletesSome({ count: deleted.length, path })
+        : messages.overwrites({ count: overwritten.length, path });
+  const name = localTextOn(record.engine, text);
+  return steps
+    .slice(0, writesMax)
+    .map((step) => ({ atMs, step: { name, ...step }, text, cause: 'deletedByClient', members: [] }));
 }
 
 export const hasTimedOut = ({ endsAtMs, healedAtMs }: FaultRecord): boolean =>
@@ -116,9 +132,29 @@ export const needsRepair = (record: FaultRecord): boolean =>
   record.state === 'healed' &&
   !hasTimedOut(record);
 
-function externalSignal({ kind, facts }: EnsembleEvent): 'kill' | 'stop' | null {
-  if (kind === 'memberCrashed' && facts['signal'] === 'SIGKILL' && facts['code'] === null) return 'kill';
-  return kind === 'memberStopped' && facts['external'] === true ? 'stop' : null;
+/** The signals that a member has received from outside Muster. */
+function externalSignals({ events, account, faults }: FailureRecord, known: readonly CapturedStep[]) {
+  const crashing = faults.flatMap(({ request, members }) =>
+    request.fault.kind === 'crashAt' ? members : [],
+  );
+  const exits = events.flatMap((event) => {
+    const { member, atMs } = event;
+    const kind = exitSignal(event);
+    return kind === null || member === null || crashing.includes(member) ? [] : { kind, member, atMs };
+  });
+  const paused = known.flatMap(({ cause, members }) => (cause === 'processPaused' ? members : []));
+  const pauses = account.flatMap(({ isPause, members = [], atMs }) =>
+    members.flatMap((member) => (isPause && !paused.includes(member) ? { kind: 'pause', member, atMs } : [])),
+  );
+  return [...exits, ...pauses];
+}
+
+/** After SIGTERM, a member exits with 0, and a JVM with 143. */
+function exitSignal({ kind, facts }: EnsembleEvent): string | null {
+  if (kind === 'memberStopped') return facts['external'] === true ? 'stop' : null;
+  if (kind !== 'memberCrashed' || facts['code'] !== null) return null;
+  if (typeof facts['signal'] === 'string') return 'kill';
+  return facts['exitCode'] === 0 || facts['exitCode'] === 143 ? 'stop' : null;
 }
 
 function withoutDefaults(fault: Fault, cast: Cast): Record<string, unknown> {

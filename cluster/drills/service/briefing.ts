@@ -22,7 +22,6 @@ import { applyVariant, guidedIncident, guidedVersionsOf, nextGuidedSeed } from '
 import { bilingual } from '#i18n/chinese.ts';
 import { concatText } from '#i18n/message.ts';
 import { drillsMessages } from '#i18n/messages/drills.en.ts';
-import { savedDrillErrors } from '#i18n/messages/saved-drill.en.ts';
 import { zookeeperDrillsErrors } from '#i18n/messages/zookeeper-drills.en.ts';
 import type { ListedDrill } from './catalogue.ts';
 import { refused } from './refused.ts';
@@ -129,20 +128,6 @@ export function runnableDrill(listed: Drill, engine?: EngineName): Result<Drill,
   return reason === null
     ? ok(withTypableSteps(withRunnableVariants(drill), process.platform))
     : fail(refused(concatText`${drill.id}: ${reason}`, drillsMessages.listDrills));
-}
-
-/** Like `runnableDrill`, but a drill with an application needs the approval of its exact command. */
-export function approvedDrill(
-  drill: Drill,
-  {
-    engine,
-    approvedCommand,
-  }: { readonly engine: EngineName | undefined; readonly approvedCommand: string | undefined },
-): Result<Drill, ApiError> {
-  const { command = approvedCommand } = drill.application ?? {};
-  return command === approvedCommand
-    ? runnableDrill(drill, engine)
-    : fail(savedDrillErrors.notApproved({ command: command ?? '' }));
 }
 
 function withRunnableVariants(drill: Drill): Drill {

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { parseInput } from '#api/commands.ts';
+import { drillTemplate } from '#api/drills/drill-template.ts';
 import { minimalDrillFile } from '#drills/testing/sample.ts';
 import { Catalogue } from './catalogue.ts';
 import { CustomDrills } from './custom-drills.ts';
@@ -21,23 +22,50 @@ const mine = JSON.stringify({ ...minimalDrillFile, id: 'mine' });
 const save = (file: string, text: string, replace = false) => files.save({ file, text, replace });
 
 it('saves, lists, reads and deletes a drill file', async () => {
-  expect(await save('mine.yaml', mine)).toEqual({ ok: true, value: { problems: [] } });
+  expect(await save('mine.yaml', mine)).toMatchObject({ ok: true, value: { problems: [], id: 'mine' } });
   expect(await files.list()).toMatchObject({
     value: {
       folder: join(folder, 'own'),
       files: [{ file: 'mine.yaml', drill: { id: 'mine' }, problems: 0 }],
     },
   });
-  expect(await files.source({ file: 'mine.yaml' })).toEqual({ ok: true, value: { text: mine } });
+  expect(await files.source({ file: 'mine.yaml' })).toMatchObject({ ok: true, value: { text: mine } });
   expect(readdirSync(join(folder, 'own'))).toEqual(['mine.yaml']);
   await files.remove({ file: 'mine.yaml' });
   expect(await files.list()).toMatchObject({ value: { files: [] } });
 });
 
 it('saves an invalid drill and reports its problems', async () => {
-  const problems = [{ line: 1, path: 'id', reason: { en: expect.stringContaining('already uses this id') } }];
-  expect(await save('copy.yaml', JSON.stringify(minimalDrillFile))).toMatchObject({ value: { problems } });
+  const problems = [{ line: 1, path: 'level' }];
+  const text = JSON.stringify({ ...minimalDrillFile, id: 'mine', level: 9 });
+  expect(await save('copy.yaml', text)).toMatchObject({ value: { problems, id: null } });
   expect(await files.check({ file: 'mine.yaml', text: mine })).toEqual({ ok: true, value: [] });
+});
+
+it.each(['a.yaml', 'z.yaml'])('refuses to give %s the id of another drill', async (file) => {
+  await save('mine.yaml', mine);
+  for (const text of [mine, JSON.stringify(minimalDrillFile)])
+    expect(await save(file, text)).toMatchObject({ ok: false, error: { code: 'refused' } });
+  expect(readdirSync(join(folder, 'own'))).toEqual(['mine.yaml']);
+});
+
+it('does not replace a change that was made outside', async () => {
+  const saved = await save('mine.yaml', mine);
+  const edit = {
+    file: 'mine.yaml',
+    text: `${mine} # edited`,
+    replace: true,
+    version: saved.ok ? saved.value.version : '',
+  };
+  writeFileSync(join(folder, 'own/mine.yaml'), `${mine} # outside`);
+  expect(await files.save(edit)).toMatchObject({ ok: false });
+  expect(await files.source(edit)).toMatchObject({ value: { text: `${mine} # outside` } });
+  writeFileSync(join(folder, 'own/mine.yaml'), mine);
+  expect(await files.save(edit)).toMatchObject({ ok: true });
+});
+
+it.each(['123', 'history', 'true'])('has a valid template under the id %s', async (id) => {
+  expect(await save('new.yaml', drillTemplate(id))).toMatchObject({ value: { problems: [], id } });
 });
 
 it('overwrites a file only if replace is set', async () => {

@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { CommandInput, CommandOutput } from '#api/commands.ts';
 import { countSafePasses, type DrillReport } from '#api/drills/drill-report.ts';
 import type { DrillRunView } from '#api/drills/drills.ts';
+import type { DrillTest } from '#api/drills/saved-drills.ts';
 import type { EngineName } from '#api/engine/engines.ts';
 import type { ApiError, Outcome } from '#api/errors.ts';
 import type { RunningInstance } from '#app/instance.ts';
@@ -25,7 +26,8 @@ import { bilingual } from '#i18n/chinese.ts';
 import { concatText } from '#i18n/message.ts';
 import { drillsErrors, drillsMessages } from '#i18n/messages/drills.en.ts';
 import { followAlert } from './alert-events.ts';
-import { approvedDrill, buildDrillBriefing, summarizeDrills } from './briefing.ts';
+import { approvedDrill, authorizedCommand } from './approval.ts';
+import { buildDrillBriefing, summarizeDrills } from './briefing.ts';
 import type { Campaigns } from './campaigns.ts';
 import type { ListedDrill } from './catalogue.ts';
 import type { CustomDrills } from './custom-drills.ts';
@@ -39,7 +41,7 @@ import { operatorHandlers } from './operator-handlers.ts';
 import { DrillRecordings } from './recordings.ts';
 import { refused } from './refused.ts';
 import { RunningDrill } from './running-drill.ts';
-import { SavedDrills } from './saved-drills.ts';
+import { judgeReference, SavedDrills } from './saved-drills.ts';
 import { selectSurprise } from './select-surprise.ts';
 import { shareableReport } from './shareable-report.ts';
 
@@ -102,11 +104,7 @@ export class DrillService implements ConsoleDrills {
     this.files = files;
     this.campaigns = campaigns;
     this.sharing = sharing;
-    this.authoring = new SavedDrills({
-      files,
-      busy: () => (this.#activeRuns.size > 0 ? drillsErrors.alreadyRunning() : null),
-      playReference: (drill) => this.#playReference(drill),
-    });
+    this.authoring = new SavedDrills(files);
   }
 
   /** Bootstraps a dedicated ensemble with its own console and starts the run. */
@@ -174,9 +172,16 @@ export class DrillService implements ConsoleDrills {
     return started;
   }
 
-  /** The author has just typed the command of its application. */
-  async #playReference(drill: Drill): Outcome<DrillReport> {
-    const approvedCommand = drill.application?.command;
+  async test({ drill, approval }: CommandInput<'drill.test'>): Outcome<DrillTest> {
+    await this.#options.catalogue.load();
+    if (this.#activeRuns.size > 0) return fail(drillsErrors.alreadyRunning());
+    const listed = this.#find(drill);
+    if (!listed.ok) return listed;
+    const approved = authorizedCommand(approval, this.#options.instanceContext.terminal);
+    return approved.ok ? this.playReference(listed.value.drill, approved.value) : approved;
+  }
+
+  async playReference(drill: Drill, approvedCommand: string | undefined): Outcome<DrillTest> {
     const request = {
       operator: 'reference',
       autopilot: false,
@@ -185,7 +190,10 @@ export class DrillService implements ConsoleDrills {
       keep: false,
     };
     const started = await this.startRun({ ...request, drill, approvedCommand });
-    return started.ok ? ok(await started.value.report) : started;
+    if (!started.ok) return started;
+    // The author gets the result, and needs no reminder of its debrief.
+    this.#lastShownRun = started.value.run.name;
+    return ok(judgeReference(await started.value.report));
   }
 
   #newSeed(request: Omit<RunRequest, 'run' | 'seed'>): string {
@@ -236,14 +244,18 @@ export class DrillService implements ConsoleDrills {
   async start({
     drill,
     level,
+    approval,
     ...request
   }: CommandInput<'drill.start'>): Outcome<CommandOutput<'drill.start'>> {
     await this.#options.catalogue.load();
     if (this.#activeRuns.size > 0) return fail(drillsErrors.alreadyRunning());
     const listed = drill === null ? selectSurprise({ ...request, level }, this.#options) : this.#find(drill);
     if (!listed.ok) return listed;
+    const approved = authorizedCommand(approval, this.#options.instanceContext.terminal);
+    if (!approved.ok) return approved;
     const started = await this.startRun({
       ...request,
+      approvedCommand: approved.value,
       drill: listed.value.drill,
       surprise: drill === null,
       keep: false,

@@ -1,12 +1,13 @@
-/** Saves a repaired failure as a drill, and plays its reference solution. */
+/** Saves a repaired failure as a drill, and judges the run of its reference solution. */
 
 import type { CommandInput } from '#api/commands.ts';
 import { drillLengthMax } from '#api/drills/drill-authoring.ts';
 import { type DrillReport, headlineOf } from '#api/drills/drill-report.ts';
 import type { LocalText } from '#api/drills/drills.ts';
-import type { DrillDraft, SavedDrill } from '#api/drills/saved-drills.ts';
+import type { DrillDraft, DrillTest, SavedDrill } from '#api/drills/saved-drills.ts';
+import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { ApiError, Outcome } from '#api/errors.ts';
-import { isWithin } from '#base/path.ts';
+import { isWithin, rootPath } from '#base/path.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { FailureSource } from '#control/console-server/ports.ts';
 import { describeOperatorAction } from '#drills/actions/describe-action.ts';
@@ -14,26 +15,21 @@ import { listSubtrees, treeCharactersMax } from '#drills/capture/carried-tree.ts
 import { type DrillChoices, type WrittenDrill, writeDrill } from '#drills/capture/write-drill.ts';
 import type { Drill } from '#drills/drill-file.ts';
 import { rootOfExport } from '#drills/drill-tree.ts';
-import { apiErrorText, localTextOn } from '#drills/localize.ts';
+import { localTextOn } from '#drills/localize.ts';
 import { formatDrillProblem } from '#drills/validation/problem.ts';
 import { readDrill } from '#drills/validation/read-drill.ts';
 import { joinText } from '#i18n/message.ts';
-import { savedDrillErrors as errors } from '#i18n/messages/saved-drill.en.ts';
+import { savedDrillErrors as errors, savedDrillMessages as messages } from '#i18n/messages/saved-drill.en.ts';
 import type { CustomDrills } from './custom-drills.ts';
 import { type ReadFailure, readFailure } from './read-failure.ts';
 
-interface Options {
-  readonly files: CustomDrills;
-  /** Null while no other run would compete with the reference. */
-  readonly busy: () => ApiError | null;
-  readonly playReference: (drill: Drill) => Outcome<DrillReport>;
-}
+const idLengthMax = 24;
 
 export class SavedDrills {
-  readonly #options: Options;
+  readonly #files: CustomDrills;
 
-  constructor(options: Options) {
-    this.#options = options;
+  constructor(files: CustomDrills) {
+    this.#files = files;
   }
 
   async draft({ failure }: CommandInput<'drill.draft'>, source: FailureSource): Outcome<DrillDraft> {
@@ -52,18 +48,15 @@ export class SavedDrills {
     return ok({
       cause,
       method: method.map((text) => localTextOn(record.engine, text)),
-      repair: repair.flatMap(
-        (step) => describeOperatorAction({ ...step, outcome: 'done', problem: null }, ensemble)?.text ?? [],
-      ),
+      repair: repair.flatMap((step) => describeStep(step, ensemble) ?? []),
       notCaptured: [...notCaptured],
       subtrees: listSubtrees(znodes, record.harm),
     });
   }
 
   async save(input: CommandInput<'drill.saveFailure'>, source: FailureSource): Outcome<SavedDrill> {
-    const { files, busy, playReference } = this.#options;
-    const obstacle = busy();
-    const read = obstacle === null ? await readFailure(input.failure, source) : fail(obstacle);
+    const files = this.#files;
+    const read = await readFailure(input.failure, source);
     if (!read.ok) return read;
     const subtrees = chooseSubtrees(read.value, input.subtrees);
     if (!subtrees.ok) return subtrees;
@@ -73,22 +66,9 @@ export class SavedDrills {
     const { drill, text, notCaptured } = built.value;
     const file = `${id}.yaml`;
     const saved = await files.save({ file, text, replace: false });
-    if (!saved.ok) return saved;
-    const played = await playReference(drill);
-    const report = played.ok ? played.value : null;
-    const problems = played.ok
-      ? problemsOf(played.value)
-      : [localTextOn(drill.engines[0], apiErrorText(played.error))];
-    return ok({
-      id,
-      file,
-      isReady: report !== null && headlineOf(report) === 'passed',
-      run: report?.run ?? null,
-      score: report === null || report.result === 'aborted' ? null : report.score.total,
-      problems,
-      notCaptured: [...notCaptured],
-      subtrees: drill.tree.map(rootOfExport),
-    });
+    return saved.ok
+      ? ok({ id, file, notCaptured: [...notCaptured], subtrees: drill.tree.map(rootOfExport) })
+      : saved;
   }
 }
 
@@ -121,16 +101,37 @@ function chooseSubtrees(
   return ok([...roots, ...harmed]);
 }
 
-/** A title without Latin letters or digits gives a general id. */
+/** The source of a restore is known only in a run. */
+function describeStep(
+  { command, input }: WrittenDrill['repair'][number],
+  ensemble: EnsembleView,
+): LocalText | undefined {
+  const path = String(input['path'] ?? rootPath);
+  if (command === 'backup.restore' || command === 'recovery.rebuild')
+    return localTextOn(
+      ensemble.engine,
+      ('backup' in input ? messages.restoreFromBackup : messages.restoreToBefore)({ path }),
+    );
+  return describeOperatorAction({ command, input, outcome: 'done', problem: null }, ensemble)?.text;
+}
+
+/** The first words of the title, if it has Latin letters or digits. */
 function idOf(title: string): string {
   const words = title
     .normalize('NFKD')
     .replace(/\p{M}/gu, '')
     .toLowerCase()
     .match(/[a-z\d]+/g) ?? ['saved', 'drill'];
-  return words.join('-').slice(0, 40).replace(/-$/, '');
+  return `${words.join('-')}-`.slice(0, idLengthMax + 1).replace(/-[^-]*$/, '');
 }
 
-function problemsOf({ problems, skippedPrecautions, endState }: DrillReport): LocalText[] {
-  return [...problems, ...[...skippedPrecautions, ...(endState?.harm ?? [])].map(({ what }) => what)];
+export function judgeReference(report: DrillReport): DrillTest {
+  const { run, result, score, problems, skippedPrecautions, endState, application } = report;
+  const harm = [...skippedPrecautions, ...(endState?.harm ?? [])].map(({ what }) => what);
+  return {
+    isReady: headlineOf(report) === 'passed',
+    run,
+    score: result === 'aborted' ? null : score.total,
+    problems: [...problems, ...harm, ...(application?.answer === 'yes' ? [] : (application?.reasons ?? []))],
+  };
 }

@@ -10,6 +10,8 @@ export const savedDrillMessages = defineMessages('savedDrill', {
     one: 'A client overwrites a value in {path}',
     other: 'A client overwrites {count} values in {path}',
   },
+  restoreToBefore: 'Restore {path} to just before the failure',
+  restoreFromBackup: 'Restore {path} from a backup of before the failure',
   clientFault: 'The fault "{fault}" names one session, which a drill does not have.',
   unknownCause: 'Muster has not seen what led to this: {cause}',
   tooManyWrites: 'Only the first {limit} harmful writes to {path} are captured.',
@@ -76,6 +78,11 @@ export const savedDrillErrors = defineErrors('savedDrill', {
     code: 'refused',
     what: 'This drill runs a command on this computer, and you have not approved it: {command}',
     todo: 'Read it in the briefing, and approve it only if you trust it.',
+  },
+  commandsDisabled: {
+    code: 'refused',
+    what: 'This console cannot run the command of an application.',
+    todo: 'Use the desktop app, start Muster with `--terminal`, or run the drill with `muster drill run`.',
   },
   invalidFile: {
     code: 'invalidInput',

@@ -9,6 +9,8 @@ export const savedDrill: Translation<typeof savedDrillMessages> & ErrorTranslati
     deletesOne: '某个客户端删除 {path}',
     deletesSome: '某个客户端删除 {path} 下的 {count} 棵子树',
     overwrites: '某个客户端覆盖 {path} 中的 {count} 个值',
+    restoreToBefore: '把 {path} 还原到故障之前',
+    restoreFromBackup: '用故障之前的备份还原 {path}',
     clientFault: '故障“{fault}”针对某个会话，而演练中没有该会话。',
     unknownCause: 'Muster 没有观察到此事的起因：{cause}',
     tooManyWrites: '只记录了对 {path} 的前 {limit} 次有害写入。',
@@ -57,6 +59,10 @@ export const savedDrill: Translation<typeof savedDrillMessages> & ErrorTranslati
     notApproved: {
       what: '此演练会在这台计算机上运行一条命令，而你尚未批准：{command}',
       todo: '请在简报中阅读它，确认可信后再批准。',
+    },
+    commandsDisabled: {
+      what: '此控制台不能运行应用的命令。',
+      todo: '请使用桌面应用、用 `--terminal` 启动 Muster，或用 `muster drill run` 运行该演练。',
     },
     invalidFile: { what: '无法导入 {file}：{problem}', todo: '请对方重新导出演练、演练计划或成绩。' },
     missingDrill: { what: '此演练计划需要内置演练 {id}，而当前版本没有它。', todo: '请升级 Muster。' },

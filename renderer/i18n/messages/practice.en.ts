@@ -47,6 +47,10 @@ export const en = {
 
   'campaigns.search': 'Search by what they teach',
   'start.command': 'This drill runs a command on this computer, with your rights:',
+  'start.commandsOff':
+    'This browser cannot run commands. Use the desktop app, start Muster with `--terminal`, or play the drill with `muster drill run`.',
+  'saveDrill.commandsOff':
+    'To run your application in the drill, use the desktop app, start Muster with `--terminal`, or save it with `muster drill save --application`.',
   'start.approve': 'I have read this command and trust it',
   'sharing.importHelp':
     'Import a drill, a campaign or the results of a player. You can also drop the file here.',
@@ -89,7 +93,7 @@ export const en = {
   'saveDrill.save': 'Save and test',
   'saveDrill.playing': 'Playing the reference solution on a temporary ensemble…',
   'saveDrill.ready': 'The drill is ready. Its reference solution scored {score} of 100.',
-  'saveDrill.notReady': 'The drill is saved, but not ready: its reference solution did not pass.',
+  'saveDrill.notReady': 'The drill is saved, but not ready: its reference solution has not passed.',
   'saveDrill.send': 'Send {file} to a colleague, who opens it with Import under Drills.',
   'saveDrill.problems': 'What went wrong',
   'saveDrill.report': 'Debrief of the test',

@@ -50,6 +50,10 @@ export const zh = {
 
   'campaigns.search': '按教学内容搜索',
   'start.command': '此演练会以你的权限在这台计算机上运行一条命令：',
+  'start.commandsOff':
+    '此浏览器不能运行命令。请使用桌面应用、用 `--terminal` 启动 Muster，或用 `muster drill run` 进行演练。',
+  'saveDrill.commandsOff':
+    '要在演练中运行你的应用，请使用桌面应用、用 `--terminal` 启动 Muster，或用 `muster drill save --application` 保存。',
   'start.approve': '我已阅读并信任这条命令',
   'sharing.importHelp': '导入演练、演练计划或某位演练者的成绩。也可以把文件拖到这里。',
   'sharing.importFailed': '文件未导入',

@@ -3,6 +3,7 @@
 import { Play } from 'lucide-react';
 import { type FormEvent, type ReactNode, useId, useState } from 'react';
 import type { DrillBriefing } from '#api/drills/drill-commands.ts';
+import { readTerminalKey } from '#renderer/bridge/console-navigation.ts';
 import { useTranslate } from '#renderer/i18n/language-context.tsx';
 import { Button } from '#renderer/ui/button.tsx';
 import { Checkbox } from '#renderer/ui/checkbox.tsx';
@@ -13,6 +14,7 @@ import { Switch } from '#renderer/ui/switch.tsx';
 import { CommandButton } from '../shared/commands/command-button.tsx';
 import { CommandError } from '../shared/commands/command-error.tsx';
 import { useOperations } from '../shared/context/operations-context.tsx';
+import { CodeText } from '../shared/text/code-text.tsx';
 import { briefingRoute } from './catalogue-order.ts';
 import { ShellsOffNotice } from './course/taught-commands.tsx';
 import { EnginePicker } from './drill-engine.tsx';
@@ -120,7 +122,7 @@ function StartForm({ briefing, unassisted }: StartProps) {
       drill,
       engine,
       unassisted,
-      approvedCommand: approved,
+      ...(approved !== undefined && { approval: { command: approved, key: readTerminalKey() } }),
       ...(unassisted ? { operator: 'person', autopilot: false } : { operator, autopilot }),
       seed: seed.trim() === '' ? null : seed.trim(),
       holdMs: hold === null ? null : hold * 1_000,
@@ -194,11 +196,17 @@ function Approval(props: {
       >
         {command}
       </code>
-      <Checkbox
-        label={t('start.approve')}
-        checked={props.approved === command}
-        onChange={(isApproved) => props.onChange(isApproved ? command : undefined)}
-      />
+      {readTerminalKey() === '' ? (
+        <p>
+          <CodeText text={t('start.commandsOff')} />
+        </p>
+      ) : (
+        <Checkbox
+          label={t('start.approve')}
+          checked={props.approved === command}
+          onChange={(isApproved) => props.onChange(isApproved ? command : undefined)}
+        />
+      )}
     </div>
   );
 }

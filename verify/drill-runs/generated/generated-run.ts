@@ -121,7 +121,8 @@ class Player {
     this.#random = random;
     this.family = family;
     const servers = started.instance.supervisor.view().connect;
-    this.#client = createZkClient({ servers, requestTimeoutMs: 10_000, onExpiry: 'renew' });
+    // A client of the console is the player's, like one in a drill's shell.
+    this.#client = createZkClient({ servers, role: 'console', requestTimeoutMs: 10_000, onExpiry: 'renew' });
   }
 
   close(): Promise<void> {

@@ -353,7 +353,14 @@ export class Failure {
 
   #orderedEvents(): readonly AccountEvent[] {
     const causes = namedCauses(this.#causes).map(
-      (cause) => ({ kind: 'cause', atMs: cause.atMs, text: describeCause(cause) }) as const,
+      (cause) =>
+        ({
+          kind: 'cause',
+          atMs: cause.atMs,
+          text: describeCause(cause),
+          members: cause.members,
+          ...(cause.kind === 'pause' && { isPause: true }),
+        }) as const,
     );
     const elections = this.elections.events.map(
       ({ atMs, text }) => ({ kind: 'election', atMs, text }) as const,
