@@ -30,6 +30,8 @@ export interface CapturedStep {
 /** The account dates a cause by its effect, which follows the command within this time. */
 const effectMs = 1_500;
 const writesMax = 200;
+/** Each load is a process, which takes about a second to start. */
+const loadsMax = 3;
 const signals: Readonly<Record<string, Fault['kind']>> = {
   'member.kill': 'kill',
   'member.stop': 'stop',
@@ -81,7 +83,7 @@ export function captureMethod(record: FailureRecord, cast: Cast, carried: readon
   return { steps, notCaptured: [...notCaptured, ...unexplainedCauses(record, steps)] };
 }
 
-/** A cause that precedes every step, or that has hit a member which no step affects. */
+/** A cause that precedes every step, or that has hit only members which no step affects. */
 function unexplainedCauses(
   { account, faults }: FailureRecord,
   steps: readonly CapturedStep[],
@@ -91,7 +93,8 @@ function unexplainedCauses(
   return account
     .filter(
       ({ kind, atMs, members = [] }) =>
-        kind === 'cause' && (atMs < startMs - effectMs || members.some((id) => !affected.includes(id))),
+        kind === 'cause' &&
+        (atMs < startMs - effectMs || (members.length > 0 && !members.some((id) => affected.includes(id)))),
     )
     .map(({ text }) => messages.unknownCause({ cause: text }));
 }
@@ -175,7 +178,7 @@ function harmfulWrites(
 ): readonly CapturedStep['step'][] {
   const deletions = deleted.flatMap((path): CapturedStep['step'][] => {
     const subtree = carried.filter((znode) => isWithin(znode.path, path) || isWithin(path, znode.path));
-    if (subtree.every(({ acl }) => acl === undefined))
+    if (deleted.length <= loadsMax && subtree.every(({ acl }) => acl === undefined))
       return [{ fault: { kind: 'load', mode: 'deleteTree', path, clients: 1 }, target: leader }];
     return subtree
       .filter((znode) => isWithin(znode.path, path))

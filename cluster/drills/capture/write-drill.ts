@@ -6,6 +6,7 @@ import { isWithin } from '#base/path.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { uniqueTexts } from '#i18n/message.ts';
 import { savedDrillMessages as messages } from '#i18n/messages/saved-drill.en.ts';
+import { fieldOf } from '../actions/action-context.ts';
 import { localTextOn } from '../localize.ts';
 import { type CapturedStep, captureMethod, needsRepair } from './capture-method.ts';
 import { RepairCapture } from './capture-repair.ts';
@@ -95,7 +96,7 @@ export function writeDrill(
     limit: '15min',
     operators: {
       reference: [
-        ...awaitHarm(record),
+        ...awaitDeletions(method.steps),
         { sleep: '3s' },
         { declare: true },
         { diagnose: answer },
@@ -161,8 +162,9 @@ function successChecks({ harm, faults, votersAfter }: FailureRecord): readonly o
 }
 
 /** A load goes on deleting after its injection. */
-function awaitHarm({ harm }: FailureRecord): readonly object[] {
-  return harm
-    .flatMap(({ deleted }) => deleted.slice(-1))
-    .map((path) => ({ wait: { probe: 'znode', with: { path }, tolerance: null } }));
+function awaitDeletions(steps: readonly CapturedStep[]): readonly object[] {
+  return steps.flatMap(({ step, cause }) => {
+    const path = cause === 'deletedByClient' ? fieldOf(step['fault'], 'path') : undefined;
+    return typeof path === 'string' ? { wait: { probe: 'znode', with: { path }, tolerance: null } } : [];
+  });
 }

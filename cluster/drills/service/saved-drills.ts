@@ -40,7 +40,7 @@ export class SavedDrills {
       id: 'draft',
       title: 'draft',
       alert: 'draft',
-      subtrees: [],
+      subtrees: record.harm.map(({ root }) => root),
       withProtected: false,
     });
     if (!built.ok) return built;
