@@ -40,7 +40,8 @@ const signals: Readonly<Record<string, Fault['kind']>> = {
 
 /** `carried` are the znodes in the drill's tree, with absolute paths. */
 export function captureMethod(record: FailureRecord, cast: Cast, carried: readonly ExportedZnode[]) {
-  const notCaptured: DisplayText[] = [];
+  const notCaptured: DisplayText[] =
+    record.olderTree === null ? [] : [messages.olderTree({ zxid: record.olderTree })];
   const stepOf = (fault: Fault, members: readonly number[], atMs: number): CapturedStep => ({
     atMs,
     step: { fault: withoutDefaults(fault, cast), target: cast.names(members).join() },

@@ -28,4 +28,6 @@ export interface FailureRecord {
   readonly events: readonly EnsembleEvent[];
   readonly account: AccountFacts['events'];
   readonly harm: readonly TreeHarm[];
+  /** The zxid of the tree, if the history does not reach the moment before the failure. */
+  readonly olderTree: string | null;
 }

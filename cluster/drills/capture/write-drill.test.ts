@@ -44,6 +44,7 @@ function save(failure: Partial<FailureRecord>, choices: Partial<DrillChoices> = 
     events: [],
     account: [],
     harm: [],
+    olderTree: null,
     ...failure,
   };
   const written = writeDrill(record, znodes, {

@@ -30,6 +30,8 @@ function replacedLeaders({ timeline, actions, startedWallMs, injectionEndMs }: R
       ({ atMs, outcome }) =>
         outcome === 'done' && startedWallMs + atMs >= fromMs && startedWallMs + atMs <= toMs,
     );
+    // A forced recovery restarts its survivor, which has no quorum to lead.
+    if (taken.some(({ command }) => command.startsWith('recovery.'))) return [];
     const isByAction = taken.some((action) => action.disturbed.includes(leader) || movesLeadership(action));
     // A signal from a shell is not always recorded as an action. A recorded restart of a failed leader is a repair.
     const isBySignal =

@@ -1,12 +1,15 @@
 /** Puts a drill's own znodes into its new ensemble, and keeps the workload away from them. */
+
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Outcome } from '#api/errors.ts';
+import { znodePath } from '#api/tree/znode.ts';
 import type { InvokeCommand } from '#app/execute.ts';
 import type { Supervisor } from '#app/supervisor.ts';
 import { ancestorsOf, rootPath } from '#base/path.ts';
 import { ok } from '#base/result.ts';
 import { tryFileOperation } from '#control/jobs/file-errors.ts';
+import { fieldOf } from '#drills/actions/action-context.ts';
 import type { Drill } from '#drills/drill-file.ts';
 import { rootOfExport } from '#drills/drill-tree.ts';
 
@@ -29,6 +32,27 @@ export async function importTree(
     rmSync(file, { force: true });
     return null;
   });
+}
+
+interface Step {
+  readonly command: string;
+  readonly input: unknown;
+}
+
+/**
+ * A write of the preparation states a value, whichever znodes exist by then. Returns the command that gives it. A
+ * failure to create a parent shows in the outcome of that command.
+ */
+export async function prepareWrite(send: InvokeCommand, step: Step): Promise<Step> {
+  const { command, input } = step;
+  const path = znodePath.safeParse(fieldOf(input, 'path')).data;
+  if (path === undefined || !['znode.create', 'znode.set'].includes(command)) return step;
+  await createMissing(send, [...ancestorsOf(path), ...(command === 'znode.set' ? [path] : [])]);
+  const isPlain = (fieldOf(input, 'mode') ?? 'persistent') === 'persistent' && !fieldOf(input, 'acl');
+  const found = command === 'znode.create' && isPlain ? await send('znode.acls', { paths: [path] }) : null;
+  return found?.ok && found.value[0] !== null
+    ? { command: 'znode.set', input: { path, data: fieldOf(input, 'data'), version: -1 } }
+    : step;
 }
 
 /** Creates those of the paths that do not exist, and returns them. */

@@ -5,6 +5,7 @@ import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import type { Outcome } from '#api/errors.ts';
 import type { FailureAccount } from '#api/history/accounts.ts';
 import type { JournalCommand } from '#api/history/operator-journal.ts';
+import { hexId } from '#base/ids.ts';
 import { isWithin, rootPath } from '#base/path.ts';
 import { fail, ok } from '#base/result.ts';
 import type { FailureSource } from '#control/console-server/ports.ts';
@@ -80,6 +81,7 @@ export async function readFailure(id: number | null, source: FailureSource): Out
     events: events.value.filter(isDuring),
     account: account?.account.events ?? [],
     harm,
+    olderTree: tree.value.olderTree,
   };
   return ok({ record, znodes: tree.value.znodes, ensemble: view.value });
 }
@@ -136,12 +138,20 @@ function damageOf(account: FailureAccount | null, restores: readonly JournalComm
 async function readTree(
   source: FailureSource,
   { damage, atMs }: { readonly damage: readonly Damage[]; readonly atMs: number },
-): Outcome<{ readonly znodes: readonly SourceZnode[]; readonly harm: readonly TreeHarm[] }> {
+): Outcome<{
+  readonly znodes: readonly SourceZnode[];
+  readonly harm: readonly TreeHarm[];
+  readonly olderTree: string | null;
+}> {
   const momentAt = (timeMs: number) =>
     source.send('history.locate', { at: { kind: 'time', timeMs }, isInclusive: true });
   const start = await momentAt(atMs);
-  if (!start.ok) return start;
-  const upTo = String(Math.min(Number(start.value.zxid), ...damage.map((it) => Number(it.upTo))));
+  // The disks that the failure has destroyed can be the only ones with that moment.
+  const beforeGap = start.ok ? undefined : start.error.facts['after'];
+  if (!start.ok && typeof beforeGap !== 'string') return start;
+  const upTo = String(
+    Math.min(Number(start.ok ? start.value.zxid : beforeGap), ...damage.map((it) => Number(it.upTo))),
+  );
   const znodes = await readZnodes(source, upTo);
   if (!znodes.ok) return znodes;
   const harm: TreeHarm[] = [];
@@ -159,7 +169,7 @@ async function readTree(
     if (found.deleted.length + found.overwritten.length > 0)
       harm.push({ root, atMs: first.value.changes[0]?.atMs ?? atMs, ...found });
   }
-  return ok({ znodes: znodes.value, harm });
+  return ok({ znodes: znodes.value, harm, olderTree: start.ok ? null : hexId(upTo) });
 }
 
 async function readZnodes({ send }: FailureSource, upTo: string): Outcome<readonly SourceZnode[]> {

@@ -10,11 +10,9 @@ import { createCommandInvoker } from '#app/execute.ts';
 import type { InstanceServices } from '#app/feeds.ts';
 import type { InstanceFailure, RunningInstance } from '#app/instance.ts';
 import { assert, unreachable } from '#base/assert.ts';
-import { ancestorsOf } from '#base/path.ts';
 import { fail, ok, type Result } from '#base/result.ts';
 import type { Stop } from '#base/scope.ts';
 import { deferred } from '#control/supervisor/deferred.ts';
-import { fieldOf } from '#drills/actions/action-context.ts';
 import type { Drill } from '#drills/drill-file.ts';
 import { deleteLogsCommand } from '#drills/drill-steps.ts';
 import { localTextOn } from '#drills/localize.ts';
@@ -48,7 +46,7 @@ import { MemberTrail } from './member-trail.ts';
 import { impliedPrecautions, NewestDataScan } from './newest-data.ts';
 import { Observer } from './observer.ts';
 import { OperatorCopies } from './operator-copies.ts';
-import { createMissing } from './prepare-tree.ts';
+import { prepareWrite } from './prepare-tree.ts';
 import { findRecoverableZxid, scanDirectories } from './recoverable-zxid.ts';
 import { RunClock, runClockPeriodMs } from './run-clock.ts';
 import { checkFreeSpace, makeRunFolder, type RunFolder } from './run-folder.ts';
@@ -411,11 +409,10 @@ export class RunningDrill {
     this.#inFlight.add(tracked);
   }
 
-  async #runCommand({ sender, command, input }: Extract<RunEffect, { kind: 'command' }>): Promise<void> {
+  async #runCommand({ sender, ...step }: Extract<RunEffect, { kind: 'command' }>): Promise<void> {
     const sources = sender === 'operator' ? this.#requireInstance().services : this.#directServices();
-    // A failure to create a parent shows in the outcome of the command.
-    if (sender === 'preparation' && command === 'znode.create')
-      await createMissing(createCommandInvoker(sources), ancestorsOf(String(fieldOf(input, 'path'))));
+    const { command, input } =
+      sender === 'preparation' ? await prepareWrite(createCommandInvoker(sources), step) : step;
     const outcome = await this.#actionRecorder.run(
       command,
       () =>

@@ -12,6 +12,7 @@ export const savedDrillMessages = defineMessages('savedDrill', {
   },
   restoreToBefore: 'Restore {path} to just before the failure',
   restoreFromBackup: 'Restore {path} from a backup of before the failure',
+  olderTree: 'No remaining disk has the writes after zxid {zxid}, so the drill has the tree of that moment.',
   clientFault: 'The fault "{fault}" names one session, which a drill does not have.',
   unknownCause: 'Muster has not seen what led to this: {cause}',
   tooManyWrites: 'Only the first {limit} harmful writes to {path} are captured.',

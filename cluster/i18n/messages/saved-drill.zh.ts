@@ -11,6 +11,7 @@ export const savedDrill: Translation<typeof savedDrillMessages> & ErrorTranslati
     overwrites: '某个客户端覆盖 {path} 中的 {count} 个值',
     restoreToBefore: '把 {path} 还原到故障之前',
     restoreFromBackup: '用故障之前的备份还原 {path}',
+    olderTree: '剩余的磁盘都没有 zxid {zxid} 之后的写入，因此演练使用该时刻的数据树。',
     clientFault: '故障“{fault}”针对某个会话，而演练中没有该会话。',
     unknownCause: 'Muster 没有观察到此事的起因：{cause}',
     tooManyWrites: '只记录了对 {path} 的前 {limit} 次有害写入。',
