@@ -147,6 +147,11 @@ it.each<[string, Partial<RunRecord>, number]>([
     { actions: [action(4, 'member.restart', 2, [])], timeline: [...elections, killed(4, 2)] },
     0,
   ],
+  [
+    'a forced recovery from the former leader',
+    { actions: [action(4, 'recovery.run', 2, [])], timeline: [...elections, killed(4, 2)] },
+    0,
+  ],
   ['a kill by the fault', { timeline: [...elections, killed(0, 1)] }, 0],
   [
     'a transfer',
