@@ -202,6 +202,9 @@ export const scenes = {
   restore: {
     hash: '#/backups?path=/',
     prepare: async (page) => {
+      // The workload's deletions would fill the list.
+      await page.getByRole('main').getByRole('textbox').first().fill('/old');
+      await page.keyboard.press('Enter');
       await page
         .getByRole('row', { name: /\/old\/api / })
         .getByRole('cell')

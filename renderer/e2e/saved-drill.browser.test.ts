@@ -79,8 +79,10 @@ describe.skipIf(!hasChromium || !kazoo.ok)('a saved drill', () => {
     await press(played, 'Submit diagnosis');
     await restore(played);
     await played.getByRole('button', { name: 'Rerun' }).waitFor(run);
-    const report = await played.frameLocator('iframe').locator('body').innerText();
-    expect(report).toMatch(/The application recovered\s+\W*Yes/);
+    const verdict = played
+      .getByRole('main')
+      .locator('.verdicts > div', { hasText: 'The application recovered' });
+    expect(await verdict.first().innerText()).toContain('Yes');
     await goTo(played, '#/drills/history');
     await press(played, 'Export my results');
     await played.getByLabel('Your name').fill('夜班');

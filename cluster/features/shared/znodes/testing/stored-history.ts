@@ -8,7 +8,7 @@ import { TestLog } from '#engine/store/testing/log.ts';
 import { type LogPoint, logOrigin } from '#engine/wal/point.ts';
 import { EnsembleHistory } from '#features/shared/tree-files/worker/ensemble-history.ts';
 import { saveState } from '#features/shared/tree-files/worker/stored-tree.ts';
-import { historyHandlers } from '../worker/history-handlers.ts';
+import { historyHandlers } from '#features/shared/znodes/worker/history-handlers.ts';
 
 export class StoredHistory {
   readonly state = createInitialState();

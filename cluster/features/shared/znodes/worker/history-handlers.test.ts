@@ -8,7 +8,7 @@ import { pickWrite } from '#engine/store/testing/requests.ts';
 import { TestRestore } from '#engine/store/testing/restore.ts';
 import type { Tree } from '#engine/store/tree.ts';
 import { statOf } from '#engine/store/znode.ts';
-import { StoredHistory } from '../testing/stored-history.ts';
+import { StoredHistory } from '#features/shared/znodes/testing/stored-history.ts';
 
 const everything = { path: '/', isRecursive: true, count: 500 };
 const atTime = (timeMs: number) => ({ at: { kind: 'time', timeMs }, isInclusive: true }) as const;
