@@ -1,8 +1,8 @@
 /** The drill with which the editor begins. Its reference solution is the repair that the console recommends. */
-export function drillTemplate(id: string): string {
+export function drillTemplate(id: string, title: string): string {
   return `format: 2
 id: '${id}'
-title: { en: One member is down, zh: 一个成员已停止 }
+title: ${JSON.stringify(title)}
 mode: manual
 roles: { victim: follower }
 method:

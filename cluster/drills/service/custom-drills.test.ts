@@ -65,7 +65,9 @@ it('does not replace a change that was made outside', async () => {
 });
 
 it.each(['123', 'history', 'true'])('has a valid template under the id %s', async (id) => {
-  expect(await save('new.yaml', drillTemplate(id))).toMatchObject({ value: { problems: [], id } });
+  expect(await save('new.yaml', drillTemplate(id, 'Down: one member'))).toMatchObject({
+    value: { problems: [], id },
+  });
 });
 
 it('overwrites a file only if replace is set', async () => {

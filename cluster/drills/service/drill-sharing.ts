@@ -30,7 +30,7 @@ import { formatDrillProblem } from '#drills/validation/problem.ts';
 import { readDrill } from '#drills/validation/read-drill.ts';
 import { readTextFile, regularFile } from '#engine/runtime/text-file.ts';
 import { errorText } from '#i18n/error.ts';
-import { savedDrillErrors as errors } from '#i18n/messages/saved-drill.en.ts';
+import { savedDrillErrors } from '#i18n/messages/saved-drill.en.ts';
 import { serverMessages } from '#i18n/messages/server.en.ts';
 import { playerResultsKind } from '#migrations/home.ts';
 import { unsupportedEngineError } from './briefing.ts';
@@ -68,7 +68,7 @@ export class DrillSharing {
       content =
         /"format"\s*:\s*"muster-/.test(text) && text.trimStart().startsWith('{') ? JSON.parse(text) : null;
     } catch (failure) {
-      return fail(errors.invalidFile({ file: name, problem: errorText(failure) }));
+      return fail(savedDrillErrors.invalidFile({ file: name, problem: errorText(failure) }));
     }
     if (content === null) return this.#importDrill(text, name);
     const version = z.object({ version: z.number().gt(1) }).safeParse(content).data?.version;
@@ -79,7 +79,7 @@ export class DrillSharing {
         : this.#importCampaign(parsed.data, name);
     const problem =
       version === undefined ? localizeProblem(parsed.error) : serverMessages.newerFormat({ format: version });
-    return fail(errors.invalidFile({ file: name, problem }));
+    return fail(savedDrillErrors.invalidFile({ file: name, problem }));
   }
 
   async players(): Outcome<string[]> {
@@ -95,7 +95,7 @@ export class DrillSharing {
   runsOf(name: string): Result<readonly PastRun[], ApiError> {
     const read = this.#read(name);
     if (!read.ok) return read;
-    return read.value === null ? fail(errors.unknownPlayer({ name })) : ok(read.value.runs);
+    return read.value === null ? fail(savedDrillErrors.unknownPlayer({ name })) : ok(read.value.runs);
   }
 
   deletePlayer({ name }: CommandInput<'drill.deletePlayer'>): Outcome<null> {
@@ -120,7 +120,8 @@ export class DrillSharing {
     const entries: { readonly drill: Drill; readonly source: string | undefined }[] = [];
     for (const { id, source } of drills) {
       const builtIn = catalogue.find(id);
-      const known = builtIn?.origin === 'built-in' ? ok(builtIn.drill) : fail(errors.missingDrill({ id }));
+      const known =
+        builtIn?.origin === 'built-in' ? ok(builtIn.drill) : fail(savedDrillErrors.missingDrill({ id }));
       const drill = source === undefined ? known : validate(source, `${name}: ${id}`);
       if (!drill.ok) return drill;
       const unsupported = unsupportedEngineError(drill.value, engine);
@@ -151,7 +152,7 @@ export class DrillSharing {
     const earlier = this.#read(name);
     if (!earlier.ok) return earlier;
     if (earlier.value === null && this.#resultFiles().length >= playersMax)
-      return fail(errors.tooManyPlayers({ limit: playersMax }));
+      return fail(savedDrillErrors.tooManyPlayers({ limit: playersMax }));
     const practised = received.filter(isPracticeRun);
     const runs = [
       ...new Map([...(earlier.value?.runs ?? []), ...practised].map((run) => [run.run, run])).values(),
@@ -189,7 +190,7 @@ function validate(text: string, name: string): Result<Drill, ApiError> {
   return drill.ok
     ? drill
     : fail(
-        errors.invalidFile({
+        savedDrillErrors.invalidFile({
           file: name,
           problem: drill.error.slice(0, 3).map(formatDrillProblem).join(' '),
         }),

@@ -13,7 +13,7 @@ import { tryFileOperation } from '#control/jobs/file-errors.ts';
 import { findHarm, listZnodes, type SourceZnode } from '#drills/capture/carried-tree.ts';
 import type { FailureRecord, TreeHarm } from '#drills/capture/failure-record.ts';
 import { readExport } from '#drills/drill-tree.ts';
-import { savedDrillErrors as errors } from '#i18n/messages/saved-drill.en.ts';
+import { savedDrillErrors } from '#i18n/messages/saved-drill.en.ts';
 
 /** A command or an injection begins at most this long before the account notices its effect. */
 const leadMs = 2_000;
@@ -48,10 +48,12 @@ export async function readFailure(id: number | null, source: FailureSource): Out
   if (!view.ok) return view;
   if (!backups.ok) return backups;
   const period = selectPeriod(id, accounts.value, journal.commands);
-  if (period === null) return fail(id === null ? errors.noFailure() : errors.unknownFailure({ id }));
+  if (period === null)
+    return fail(id === null ? savedDrillErrors.noFailure() : savedDrillErrors.unknownFailure({ id }));
   const { account, restores } = period;
   const damage = damageOf(account, restores);
-  if (account?.account.endedAtMs === null && restores.length === 0) return fail(errors.notRepaired());
+  if (account?.account.endedAtMs === null && restores.length === 0)
+    return fail(savedDrillErrors.notRepaired());
   const toMs = Math.max(account?.account.endedAtMs ?? 0, ...restores.map(({ endedAtMs }) => endedAtMs));
   // A fault can be injected long before it has an effect.
   const injected = faults.value.filter(
@@ -67,7 +69,7 @@ export async function readFailure(id: number | null, source: FailureSource): Out
   if (!tree.ok) return tree;
   const state = journal.states.findLast(({ atMs }) => atMs < startMs);
   if (state === undefined || ![1, 3, 5, 7].includes(state.voters.length))
-    return fail(errors.unusualEnsemble());
+    return fail(savedDrillErrors.unusualEnsemble());
   const isDuring = ({ atMs }: { readonly atMs: number }) => atMs >= fromMs && atMs <= toMs;
   const harm = tree.value.harm;
   const record: FailureRecord = {
@@ -186,7 +188,8 @@ async function readZnodes({ send }: FailureSource, upTo: string): Outcome<readon
     return content;
   });
   if (!text.ok) return text;
-  if (text.value === null) return fail(errors.treeTooLarge({ limitMiB: exportBytesMax / 1024 ** 2 }));
+  if (text.value === null)
+    return fail(savedDrillErrors.treeTooLarge({ limitMiB: exportBytesMax / 1024 ** 2 }));
   const read = readExport(text.value);
-  return read.ok ? ok(listZnodes(read.value)) : fail(errors.invalidDrill({ problem: read.error }));
+  return read.ok ? ok(listZnodes(read.value)) : fail(savedDrillErrors.invalidDrill({ problem: read.error }));
 }

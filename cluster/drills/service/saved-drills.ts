@@ -19,7 +19,7 @@ import { localTextOn } from '#drills/localize.ts';
 import { formatDrillProblem } from '#drills/validation/problem.ts';
 import { readDrill } from '#drills/validation/read-drill.ts';
 import { joinText } from '#i18n/message.ts';
-import { savedDrillErrors as errors, savedDrillMessages as messages } from '#i18n/messages/saved-drill.en.ts';
+import { savedDrillMessages as messages, savedDrillErrors } from '#i18n/messages/saved-drill.en.ts';
 import type { CustomDrills } from './custom-drills.ts';
 import { type ReadFailure, readFailure } from './read-failure.ts';
 
@@ -77,13 +77,14 @@ function build(
   choices: DrillChoices,
 ): Result<WrittenDrill & { readonly drill: Drill }, ApiError> {
   const written = writeDrill(record, znodes, choices);
-  if (written.text === null) return fail(errors.noCause({ reasons: joinText(written.notCaptured, ' ') }));
+  if (written.text === null)
+    return fail(savedDrillErrors.noCause({ reasons: joinText(written.notCaptured, ' ') }));
   if (written.text.length > drillLengthMax)
-    return fail(errors.subtreesTooLarge({ limit: treeCharactersMax }));
+    return fail(savedDrillErrors.subtreesTooLarge({ limit: treeCharactersMax }));
   const drill = readDrill(written.text, choices.id);
   return drill.ok
     ? ok({ ...written, drill: drill.value })
-    : fail(errors.invalidDrill({ problem: drill.error.map(formatDrillProblem).join(' ') }));
+    : fail(savedDrillErrors.invalidDrill({ problem: drill.error.map(formatDrillProblem).join(' ') }));
 }
 
 /** A harmed subtree is always included, because the drill could not harm it otherwise. */
@@ -96,7 +97,7 @@ function chooseSubtrees(
   );
   const roots = chosen ?? proposed;
   const unknown = roots.find((root) => !znodes.some(({ path }) => path === root));
-  if (unknown !== undefined) return fail(errors.unknownSubtree({ path: unknown }));
+  if (unknown !== undefined) return fail(savedDrillErrors.unknownSubtree({ path: unknown }));
   const harmed = record.harm.flatMap(({ root }) => (roots.some((it) => isWithin(root, it)) ? [] : root));
   return ok([...roots, ...harmed]);
 }

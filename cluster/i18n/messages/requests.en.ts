@@ -10,7 +10,7 @@ export const requestsMessages = defineMessages('requests', {
   withoutSession: 'Connections without a session',
   endedWorkload: 'Ended workload clients',
   endedLoad: 'Ended load clients',
-  endedConsole: 'Ended console sessions',
+  endedConsole: 'Console or CLI (ended)',
 
   memberExited: 'Member {member} exited. Its last requests may be missing.',
   memberUnresponsive: 'Member {member} is not reporting. Its latest requests may be missing.',

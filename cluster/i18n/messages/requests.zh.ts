@@ -11,7 +11,7 @@ export const requests: Translation<typeof requestsMessages> & ErrorTranslation<t
   withoutSession: '没有会话的连接',
   endedWorkload: '已结束的工作负载客户端',
   endedLoad: '已结束的异常负载客户端',
-  endedConsole: '已结束的控制台会话',
+  endedConsole: '控制台或命令行（已结束）',
 
   memberExited: '成员 {member} 已退出，它最后的请求可能缺失。',
   memberUnresponsive: '成员 {member} 没有上报，它最近的请求可能缺失。',

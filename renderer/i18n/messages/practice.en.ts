@@ -114,6 +114,7 @@ export const en = {
   'files.nameHelp': 'Also used as the drill ID in history and scores.',
   'files.template': 'Template',
   'files.minimal': 'Minimal drill',
+  'files.minimalTitle': 'One member is down',
   'files.create': 'Create',
   'files.readFailed': 'Could not read this file.',
   'files.confirmDelete': 'Permanently delete {file}?',

@@ -110,6 +110,7 @@ export const zh = {
   'files.nameHelp': '同时也是演练的标识，历史记录和得分都以它归档。',
   'files.template': '模板',
   'files.minimal': '最简单的演练',
+  'files.minimalTitle': '一个成员已停止',
   'files.create': '创建',
   'files.readFailed': '无法读取这个文件。',
   'files.confirmDelete': '要永久删除 {file} 吗？',

@@ -36,7 +36,7 @@ export function FileForm(props: {
   async function submit(event: FormEvent): Promise<void> {
     event.preventDefault();
     const id = name.trim();
-    let text = drillTemplate(id);
+    let text = drillTemplate(id, t('files.minimalTitle'));
     if (template !== '') {
       const copied = await source.send({ drill: template });
       if (!copied.ok) return;

@@ -357,7 +357,7 @@ describe('the account', () => {
     expect(figures()).toEqual(['60 ms', '0', '1']);
     expect(account.getAllByRole('listitem').map(({ textContent }) => textContent)).toEqual([
       'worker-a has lost the lock /jobs.',
-      '0The leader was ended by SIGKILL. ',
+      '0The leader was ended by SIGKILL.  ',
       'worker-a: waited ≥ 60 ms, lost its session',
       summary.workload?.text,
       summary.repair,
