@@ -15,7 +15,8 @@ it('allows a read-only client only these commands', () => {
     connection.close connection.collectLogs connection.forget connection.health connection.lastBackup
     connection.list connection.open connection.passphrases connection.protect connection.save
     connection.try connection.tryHosts copies.close copies.save copies.select
-    drill.campaigns drill.check drill.document drill.files drill.history drill.list drill.read
+    drill.campaigns drill.check drill.document drill.draft drill.files drill.history drill.list
+    drill.players drill.read
     drill.report drill.show drill.source ensemble.read
     account.check account.list account.lostWrites account.read account.show
     fault.list fault.plan faultSchedule.read

@@ -9,7 +9,7 @@ import { ScriptedServer } from './testing/scripted-server.ts';
 it.each([
   { key: 'muster.drafts', text: '[{"value":1}]', restored: [] },
   { key: 'muster.drillDrafts', text: '[["a.yaml","id', restored: [] },
-  { key: 'muster.drillDrafts', text: '[["a.yaml","id: a"],1]', restored: [['a.yaml', 'id: a']] },
+  { key: 'muster.drillDrafts', text: '[["a.yaml","id: a"],1]', restored: [['a.yaml', { text: 'id: a' }]] },
 ])('reports and keeps the unreadable drafts $text', ({ key, text, restored }) => {
   sessionStorage.setItem(key, text);
   const store = createStore(initialState(initialPreferences('en', 'light'), 0));

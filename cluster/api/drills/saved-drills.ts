@@ -56,6 +56,7 @@ export const savedDrillCommands = {
   'drill.draft': {
     description: 'Previews the drill that a repaired failure would give.',
     access: 'read',
+    drill: { isForbiddenToOperators: true },
     timeoutMinutes: 10,
     input: z.object({ failure }),
     output: drillDraft,

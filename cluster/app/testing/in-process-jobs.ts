@@ -8,7 +8,9 @@ import type { SpawnPort } from '#control/supervisor/spawn-port.ts';
 
 export const inProcessJobs: SpawnPort = {
   async spawn(request, listener) {
-    if (!request.modulePath.endsWith('offline.js')) return childProcessSpawn.spawn(request, listener);
+    // The job of the history runs until its process is killed.
+    if (!request.modulePath.endsWith('offline.js') || request.args.includes('--job=serveHistory'))
+      return childProcessSpawn.spawn(request, listener);
     const send = async (job: object) => {
       const result = await executeJob(job as JobRequest, async (progress) => {
         listener.message({ kind: 'progress', ...progress });

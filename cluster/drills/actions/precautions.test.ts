@@ -193,13 +193,16 @@ it.each([
 
 it('charges nothing for one restart of a failed member before the diagnosis', () => {
   const record = recordWith();
-  const drill = { ...record.drill, operators: { ...record.drill.operators, reference: [], extraActions: 0 } };
-  const costOf = (...timesMs: number[]) => {
+  const costWith = (reference: typeof record.drill.operators.reference, timesMs: number[]) => {
+    const drill = { ...record.drill, operators: { ...record.drill.operators, reference, extraActions: 0 } };
     const actions = timesMs.map((ms) => ({
       ...action('member.restart', 1),
       atMs: (record.injectedAtMs ?? 0) + ms,
     }));
     return evaluateRun(record).score.total - evaluateRun({ ...record, drill, actions }).score.total;
   };
+  const costOf = (...timesMs: number[]) => costWith([{ declare: true }], timesMs);
   expect([costOf(4_000), costOf(4_000, 5_000), costOf(8_000)]).toEqual([0, 1, 1]);
+  // Without a reference solution, any action may be the repair.
+  expect(costWith([], [8_000])).toBe(0);
 });

@@ -21,6 +21,12 @@ import { useLocalText } from '../text/use-local-text.ts';
 import { CapturedSteps, SubtreeChoice } from './draft-content.tsx';
 import { SaveOutcome } from './save-outcome.tsx';
 
+const fieldLabels = {
+  title: ['saveDrill.field.title', 'saveDrill.help.title'],
+  alert: ['saveDrill.field.alert', 'saveDrill.help.alert'],
+  command: ['saveDrill.field.command', 'saveDrill.help.command'],
+} as const;
+
 interface Props {
   readonly failure: number | null;
   readonly onClose: () => void;
@@ -69,8 +75,8 @@ function SaveForm({ failure, draft, onClose }: Props & { readonly draft: DrillDr
   const canRunCommands = readTerminalKey() !== '';
   const field = (name: keyof typeof texts, maxLength: number) => (
     <Field
-      label={t(`saveDrill.field.${name}`)}
-      help={t(`saveDrill.help.${name}`, { placeholder: '{connect}' })}
+      label={t(fieldLabels[name][0])}
+      help={t(fieldLabels[name][1], { placeholder: '{connect}' })}
       error={name === 'command' && !isCommandValid ? t('saveDrill.badCommand') : null}
       control={(ids) => (
         <TextInput
