@@ -93,9 +93,10 @@ it('ignores no option', async () => {
   expect(verified).toMatchObject({ code: 1, directories: [{ isWhole: false }, { isWhole: true }] });
   for (const args of [
     ['log', '--dir', final, '--path', '/a', '--path', '/b'],
-    ['ls', '/', '--before', '0x100000001'],
+    ['ls', '/', '--survivor', 'zk1'],
+    ['ls', '/', '--connection', '127.0.0.1:1', '--before', '0x100000001'],
     ['ls', '/', '--dir', final, '--before', '2026-03-01T14:05'],
-    ['export', '/', path('file'), '--before', '2026-03-01T14:05Z'],
+    ['export', '/', path('file'), '--connection', '127.0.0.1:1', '--before', '2026-03-01T14:05Z'],
   ])
     expect(await run(...args), args.join(' ')).toMatchObject({ code: 2 });
 });

@@ -1,5 +1,6 @@
 /** Finds the sessions that a `client` fault names by an id, an ephemeral znode, a lock or a subtree. */
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { ApiError, Outcome } from '#api/errors.ts';
 import { type FaultOf, type FaultRecord, type FaultRequest, isClientTarget } from '#api/faults/faults.ts';
 import { sessionsListedMax } from '#api/tree/sessions.ts';
@@ -12,6 +13,9 @@ import { clientRecoveryErrors } from '#i18n/messages/client-recovery.en.ts';
 import type { FaultContext } from './fault-context.ts';
 
 export type Client = NonNullable<FaultRecord['client']>;
+
+/** Members report their traffic in batches, so a new session is observed a moment after it exists. */
+const reportWaitMs = 2_000;
 
 export const namesClient = ({ fault, target }: FaultRequest): boolean =>
   fault.kind === 'client' || isClientTarget(target);
@@ -46,6 +50,8 @@ async function describeClient(
   if (!shown.ok) return shown;
   const named = { target: hexId(id) };
   if (shown.value.result.session === null) return fail(clientRecoveryErrors.unknownSession(named));
+  const deadlineMs = performance.now() + reportWaitMs;
+  while (context.sessions().get(id) === undefined && performance.now() < deadlineMs) await sleep(20);
   const session = context.sessions().get(id);
   if (session === undefined) return fail(clientRecoveryErrors.notObserved(named));
   if (session.role === 'console') return fail(clientRecoveryErrors.ownSession(named));

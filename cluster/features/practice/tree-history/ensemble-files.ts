@@ -33,11 +33,14 @@ export class EnsembleFiles {
     const view = this.#environment.view();
     const committed = [...(await this.#appliedZxids(view)), ...this.#recordedZxids(view)];
     return tryFileOperation(() => {
-      const { directories = [], replacements = [] } = isRetained ? this.retained.source : {};
+      const members = trustedMembers(view).map((id) => this.#directoriesOf(id));
+      const { directories = members, replacements = [] } = isRetained
+        ? this.retained.sourceWith(members)
+        : {};
       return {
         engine: this.#environment.ensembleStore.engine === 'zookeeper' ? 'zookeeper' : 'raft',
         cluster: this.#environment.ensembleStore.record.clusterId.toString(16),
-        directories: [...directories, ...trustedMembers(view).map((id) => this.#directoriesOf(id))],
+        directories: [...directories],
         committed: lastOfEachEpoch(committed),
         replacements,
         backups: [...backups],

@@ -76,7 +76,7 @@ export class HistoryService {
     input: CommandInput<Name>,
   ): Outcome<CommandOutput<Name>> {
     if (folder === null) return fail(treeHistoryErrors.runNotKept({ run }));
-    const read = await tryFileOperation(() => new RetainedFiles(folder).source);
+    const read = await tryFileOperation(() => new RetainedFiles(folder).sourceWith([]));
     if (!read.ok) return read;
     const { directories, replacements } = read.value;
     const isZooKeeper = directories.some(({ data }) => existsSync(join(data, versionFolder)));

@@ -62,5 +62,13 @@ it('remembers where the files were replaced', () => {
   write('log/1.wal');
   const replacement = { kind: 'restore', afterZxid: 0x1_0000_002a, atMs: 5 } as const;
   retained.markReplaced(replacement);
-  expect(new RetainedFiles(retained.path).source.replacements).toEqual([replacement]);
+  expect(new RetainedFiles(retained.path).sourceWith([]).replacements).toEqual([replacement]);
+});
+
+it('prefers the members to the files that they had before a restore', () => {
+  const { retained, directories, write } = start();
+  write('log/1.wal');
+  expect(retained.sourceWith([directories]).directories.indexOf(directories)).toBe(1);
+  retained.markReplaced({ kind: 'restore', afterZxid: 5, atMs: 5 });
+  expect(retained.sourceWith([directories]).directories.indexOf(directories)).toBe(0);
 });

@@ -67,11 +67,18 @@ export class RetainedFiles {
       .sort((a, b) => b.startMs - a.startMs);
   }
 
-  /** The part of a history's source that these files give. */
-  get source(): Pick<HistorySource, 'directories' | 'replacements'> {
+  /**
+   * The directories in the order in which the history prefers their snapshots. A later one adds only older snapshots, so
+   * the members precede the replaced files: after a restore, they have the newest snapshot before it is retained.
+   */
+  sourceWith(members: readonly ServerDirectories[]): Pick<HistorySource, 'directories' | 'replacements'> {
     const { folders } = this;
+    const select = (isReplaced: boolean) =>
+      folders.flatMap(({ path, replacement }) =>
+        (replacement !== null) === isReplaced ? { data: path, logs: path } : [],
+      );
     return {
-      directories: folders.map(({ path }) => ({ data: path, logs: path })),
+      directories: [...select(false), ...members, ...select(true)],
       replacements: folders.flatMap(({ replacement }) => replacement ?? []).reverse(),
     };
   }
