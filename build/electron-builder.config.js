@@ -86,7 +86,14 @@ export default {
   win: {
     target: ['nsis'],
     icon: 'build/icon.ico',
-    extraResources: [{ from: 'build/installer/muster.cmd', to: 'bin/muster.cmd' }],
+    // The `muster` command needs a console program. It runs in the Node of the build, which cannot read the archive.
+    extraResources: [
+      { from: 'build/installer/muster.cmd', to: 'bin/muster.cmd' },
+      { from: process.execPath, to: 'bin/node.exe' },
+    ],
+    asarUnpack: ['dist/node/**', 'dist/renderer/**', 'package.json'],
+    // It keeps the signature of the Node project.
+    signExts: ['!node.exe'],
   },
   nsis: {
     include: 'build/installer/command.nsh',

@@ -9,8 +9,8 @@ it.each([{}, { DISPLAY: ':59999.0' }, { DISPLAY: 'localhost:10.0' }, { WAYLAND_D
   (display) => {
     const env = { ...display, PATH: '/usr/bin:/bin', MUSTER_APP: '/bin/echo' };
     const launcher = join(repositoryRoot, 'build/installer/muster');
-    expect(String(execFileSync(launcher, ['get', '/a'], { env }))).toMatch(
-      / --ozone-platform=headless -- get \/a\n$/,
-    );
+    const args = String(execFileSync(launcher, ['get', '/a'], { env }));
+    expect(args).toMatch(/ --ozone-platform=headless -- get \/a\n$/);
+    expect(args, 'its jobs can use sudo').not.toContain('--no-zygote');
   },
 );

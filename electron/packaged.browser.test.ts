@@ -1,7 +1,8 @@
 // Tests the packaged app outside the checkout, loaded from its asar archive with Electron fuses set.
+
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -14,10 +15,12 @@ import { repositoryRoot } from '#build/make.js';
 import { quoteArgument } from '#control/console-server/invocation.ts';
 import { descendantsOf } from '#control/supervisor/testing/process-tree.ts';
 import { electronBinary, startDrill, stillRunning, waitForDrillPassed } from '#electron/testing/desktop.ts';
+import { loadPtyLibrary } from '#features/shared/terminal/pty.ts';
 import { watchPageErrors } from '#renderer/testing/page-errors.ts';
 import { connectTerminalClient } from '#verify/e2e/testing/terminal-client.ts';
 
-const folder = realpathSync.native(mkdtempSync(join(tmpdir(), 'muster packaged-')));
+// On Windows, the app is installed in a folder that has the user's name.
+const folder = realpathSync.native(mkdtempSync(join(tmpdir(), 'muster 用户é-')));
 const output = join(folder, 'release');
 const { platform, arch } = process;
 const suffix = arch === 'x64' ? '' : `-${arch}`;
@@ -102,6 +105,56 @@ it('provides the muster command, with its exit codes and its own path in message
   expect(await muster('drill', 'run', 'D01', '--operator', 'reference', '--hold', '1s', '--json')).toContain(
     '"result":"passed"',
   );
+});
+
+/** Runs the command in a terminal, with its standard output redirected to a file. */
+function startRedirected(args: string, home: string) {
+  const library = loadPtyLibrary();
+  assert(library.ok);
+  const file = join(home, 'redirected.txt');
+  const terminal = library.value.spawn(isWindows ? 'cmd.exe' : '/bin/sh', [], {
+    name: 'xterm-256color',
+    cols: 500,
+    rows: 50,
+    cwd: folder,
+    env: { ...env, MUSTER_HOME: home },
+  });
+  terminal.write(`${quoteArgument(launcher)} ${args} > ${quoteArgument(file)}\r`);
+  let shown = '';
+  terminal.onData((text) => {
+    shown += text;
+  });
+  onTestFinished(() => void process.kill(terminal.pid, 'SIGKILL'));
+  const written = () => (existsSync(file) ? readFileSync(file, 'utf8') : '');
+  return { terminal, shown: () => shown, written };
+}
+
+describe('the muster command with its output redirected', () => {
+  const patiently = { timeout: 60_000 };
+
+  it('asks for a password, reads it from the keyboard, and shows its error', async () => {
+    await muster('connect', '127.0.0.1:1', '--digest', 'admin', '--save-only', '--name', 'closed');
+    const { terminal, shown, written } = startRedirected('get /a --connection closed', folder);
+    await expect.poll(shown, patiently).toContain('Password for admin');
+    terminal.write('typed-secret\r');
+    await expect.poll(shown, patiently).toContain('connection refused');
+    expect(shown()).not.toContain('typed-secret');
+    expect(written()).toBe('');
+  });
+
+  it('starts jobs that can gain privileges, and stops them in order on Ctrl-C', async () => {
+    const home = mkdtempSync(join(folder, 'home-'));
+    const { terminal, written } = startRedirected('up --no-open --json --client-port 0 --members 1', home);
+    await expect.poll(written, patiently).toMatch(/"ready":true.*\n/);
+    const [{ pid }] = JSON.parse(written()).members;
+    const restriction = (of: number) =>
+      /^NoNewPrivs:.*/m.exec(readFileSync(`/proc/${of}/status`, 'utf8'))?.[0];
+    if (platform === 'linux') expect(restriction(pid)).toBe(restriction(process.pid));
+    expect(readdirSync(join(home, 'instances'))).not.toEqual([]);
+    terminal.write('\x03');
+    await expect.poll(() => readdirSync(join(home, 'instances')), patiently).toEqual([]);
+    await expect.poll(() => stillRunning([pid])).toEqual([]);
+  });
 });
 
 async function launch() {
@@ -193,9 +246,7 @@ describe('the running app', () => {
     await page.getByText('second', { exact: true }).first().waitFor();
   });
 
-  it('has a terminal in its window, but not at the address that it prints', {
-    tags: ['exhaustive'],
-  }, async () => {
+  it('has a terminal in its window, but not at the address that it prints', async () => {
     const page = await attach();
     await page.getByRole('button', { name: 'Terminal', exact: true }).click();
     await page.getByRole('textbox', { name: 'Terminal input' }).pressSequentially('muster ls /zookeeper\n');

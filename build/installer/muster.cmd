@@ -1,6 +1,5 @@
-@rem Runs the Muster command line with the desktop app's runtime.
+@rem Runs the Muster command line. Muster.exe is a GUI program, which gets no console if an output is redirected.
 @setlocal
-@rem Electron removes these variables, and `muster test` gives them back to the application.
-@set MUSTER_CALLER_NODE_OPTIONS=%NODE_OPTIONS%
-@set MUSTER_CALLER_NODE_EXTRA_CA_CERTS=%NODE_EXTRA_CA_CERTS%
-@"%~dp0..\..\Muster.exe" --disable-gpu --log-level=3 -- %*
+@for %%F in (muster.cmd) do @if not defined MUSTER_COMMAND if not "%%~$PATH:F"=="" set MUSTER_COMMAND=muster
+@if not defined MUSTER_COMMAND set MUSTER_COMMAND="%~f0"
+@"%~dp0node.exe" "%~dp0..\app.asar.unpacked\dist\node\muster.js" %*

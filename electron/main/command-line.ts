@@ -1,4 +1,7 @@
-/** The `muster` command of the installed app. It runs in Electron's main process, so the RunAsNode fuse stays off. */
+/**
+ * The `muster` command of the installed app. It runs in Electron's main process, or on Windows in a copy of Node, so the
+ * RunAsNode fuse stays off.
+ */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -10,7 +13,9 @@ const bundledLauncher = (): string => join(process.resourcesPath, 'bin', launche
 /** A batch file cannot be started without a shell, so on Windows this repeats the line in the launcher. */
 export const packagedCommand = (): readonly string[] =>
   process.platform === 'win32'
-    ? [process.execPath, '--disable-gpu', '--log-level=3', '--']
+    ? ['bin/node.exe', 'app.asar.unpacked/dist/node/muster.js'].map((file) =>
+        join(process.resourcesPath, file),
+      )
     : [bundledLauncher()];
 const header = '#!/bin/sh\n# Installed by the Muster app.\n';
 

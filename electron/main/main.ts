@@ -23,7 +23,6 @@ import { createHost } from './host.ts';
 import { readLoginEnvironment } from './login-environment.ts';
 import { parseLaunch } from './shell-options.ts';
 import { createUtilitySpawn } from './utility-spawn.ts';
-import { windowsStdin } from './windows-stdin.ts';
 
 hideSecretEnvironment();
 const home = stateFolder(hostContext());
@@ -79,7 +78,6 @@ function openAnotherInstance(): void {
 async function runCommand(args: readonly string[]): Promise<void> {
   selectProfile('cli');
   app.dock?.hide();
-  if (process.platform === 'win32') runtime.stdin = windowsStdin();
   // Electron handles a signal by quitting with code 0, which would report an interrupted command as
   // successful.
   app.on('before-quit', () => app.exit(130));

@@ -38,7 +38,6 @@ import {
   toCliFailure,
   usageFailure,
 } from '../shared/outcome.ts';
-import { runtime } from '../shared/runtime.ts';
 import { type StopSignals, stopSignals } from '../shared/stop-signals.ts';
 import { cliMessage, muster, ownWords, shown } from '../shared/wording.ts';
 import { textWidth, wrap } from '../shared/wrap.ts';
@@ -183,7 +182,7 @@ async function runOne(listed: ListedDrill, context: RunContext): Promise<Result<
   const isInteractive = options.operator === 'person';
   // With --json, standard output is reserved for the result.
   const output = options.json === true ? process.stderr : process.stdout;
-  const terminal = isInteractive ? new LiveTerminal({ input: runtime.stdin(), output }) : null;
+  const terminal = isInteractive ? new LiveTerminal({ input: process.stdin, output }) : null;
   terminal?.onInterrupt(() => signals.interrupt());
   // Closing the prompt makes the next Ctrl-C arrive as a signal.
   let isStopped = false;

@@ -42,7 +42,7 @@ export async function recoverHosts(named: readonly string[], options: HostsOptio
       );
     },
     (ending) =>
-      nextStep(ending, named, options, { name: 'recover', hasTerminal: runtime.stdin().isTTY === true }),
+      nextStep(ending, named, options, { name: 'recover', hasTerminal: process.stdin.isTTY === true }),
   );
 }
 

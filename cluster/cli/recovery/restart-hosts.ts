@@ -10,7 +10,6 @@ import type { SessionEnd } from '#features/production/outage/incident/worker/ses
 import { joinText } from '#i18n/message.ts';
 import { formatOf, reportFailure } from '../shared/outcome.ts';
 import { findingsText, risksText, verdictText } from '../shared/restart-check-text.ts';
-import { runtime } from '../shared/runtime.ts';
 import { nextStep } from './next-command.ts';
 import { type HostsOptions, runInTerminal } from './recover-hosts.ts';
 import { selectTarget } from './select-target.ts';
@@ -61,7 +60,7 @@ export async function restartHosts(named: readonly string[], options: HostsOptio
       return ended.ok ? ok(withCheck(ended.value, checks.at(-1))) : ended;
     },
     (ending) =>
-      nextStep(ending, named, options, { name: 'restart', hasTerminal: runtime.stdin().isTTY === true }),
+      nextStep(ending, named, options, { name: 'restart', hasTerminal: process.stdin.isTTY === true }),
   );
 }
 

@@ -9,7 +9,6 @@ import type {
 import type { DisplayText } from '#i18n/message.ts';
 import { printError, printLine, showStatus } from '../shared/outcome.ts';
 import { progressPrinter } from '../shared/progress-printer.ts';
-import { runtime } from '../shared/runtime.ts';
 import { paragraphs } from '../shared/service-text.ts';
 import { shown } from '../shared/wording.ts';
 import { fitTerminal } from '../shared/wrap.ts';
@@ -105,7 +104,7 @@ export class TerminalOperator implements RecoveryOperator {
   }
 
   get #canAsk(): boolean {
-    const input = runtime.stdin();
+    const input = process.stdin;
     return (
       !this.isAutomatic && input.isTTY === true && !input.readableEnded && !this.#interruption.signal.aborted
     );
@@ -164,7 +163,7 @@ export class TerminalOperator implements RecoveryOperator {
 
   /** Null if there is nobody to ask, or if the input ends. */
   async #ask(question: string): Promise<string | null> {
-    const [input, { signal }] = [runtime.stdin(), this.#interruption];
+    const [input, { signal }] = [process.stdin, this.#interruption];
     if (!this.#canAsk) return null;
     showStatus(null);
     const lines = question.split('\n');

@@ -10,7 +10,6 @@ import { secretEnvironment } from '#control/supervisor/secret-environment.ts';
 import { requiredPassphrases } from '#features/production/connections/access/tls-files.ts';
 import type { ConnectionSecrets } from '#features/production/connections/connection-target.ts';
 import { type CliFailure, usageFailure } from './outcome.ts';
-import { runtime } from './runtime.ts';
 
 type SecretKind = keyof typeof variables;
 
@@ -52,9 +51,9 @@ export async function readSecrets(
 /** One reader serves all questions, so that piped lines are not lost between them. */
 function openPrompt() {
   const terminal = createInterface({
-    input: runtime.stdin(),
+    input: process.stdin,
     output: new Writable({ write: (_text, _encoding, done) => done() }),
-    terminal: runtime.stdin().isTTY,
+    terminal: process.stdin.isTTY,
   });
   const lines = terminal[Symbol.asyncIterator]();
   return {

@@ -1,6 +1,5 @@
 /** What differs between Node and Electron. The desktop app replaces these defaults once, at startup. */
 
-import type { Readable } from 'node:stream';
 import { childProcessSpawn } from '#control/supervisor/child-process-spawn.ts';
 import type { SpawnPort } from '#control/supervisor/spawn-port.ts';
 
@@ -8,9 +7,7 @@ export const runtime: {
   spawn: SpawnPort;
   /** The program and the arguments that run `muster`. */
   command: readonly string[];
-  stdin: () => Readable & { readonly isTTY?: boolean };
 } = {
   spawn: childProcessSpawn,
   command: [process.execPath, process.argv[1] ?? ''],
-  stdin: () => process.stdin,
 };

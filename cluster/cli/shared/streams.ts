@@ -16,7 +16,6 @@ import {
   reportFailure,
   usageFailure,
 } from './outcome.ts';
-import { runtime } from './runtime.ts';
 import { cliMessage } from './wording.ts';
 
 export interface Output {
@@ -114,7 +113,7 @@ export function withInput(
   if (!isStandard && !statOrNull(name)?.isFIFO()) return action(resolve(name));
   return withTemporaryFile('input', async (file) => {
     try {
-      await pipeline(isStandard ? runtime.stdin() : createReadStream(name), createWriteStream(file));
+      await pipeline(isStandard ? process.stdin : createReadStream(name), createWriteStream(file));
     } catch (failure) {
       return reportFailure(streamFailure('Cannot read the input', failure), formatOf(options));
     }

@@ -147,7 +147,8 @@ export class TerminalService {
     const { dataFolder } = this.#options;
     const bin = join(dataFolder, 'bin');
     const line = command.map((word) => quoteArgument(word)).join(' ');
-    if (isWindows) writeServerFile(join(bin, 'muster.cmd'), `@${line} %*\r\n`);
+    // cmd.exe reads a batch file in the console's code page, so only a variable keeps a path that is not ASCII.
+    if (isWindows) writeServerFile(join(bin, 'muster.cmd'), '@%MUSTER_PROGRAM% %*\r\n');
     else writeServerFile(join(bin, 'muster'), `#!/bin/sh\nexec ${line} "$@"\n`, 0o700);
     // Windows spells it `Path`. The others describe the terminal or the launcher that started Muster.
     const replaced = /^(PATH|COLUMNS|LINES|TMUX|STY|MUSTER_STARTED_MARKER)$/i;
@@ -157,6 +158,7 @@ export class TerminalService {
       MUSTER_HOME: stateFolder(hostContext()),
       MUSTER_DATA: dataFolder,
       MUSTER_COMMAND: 'muster',
+      ...(isWindows && { MUSTER_PROGRAM: line }),
       MUSTER_TERMINAL: this.#id,
       // Shortens the folder in Bash's prompt to `members/ID`.
       PROMPT_DIRTRIM: '2',
