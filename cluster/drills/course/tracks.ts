@@ -79,7 +79,7 @@ export function courseOf(drills: readonly DrillSummary[], { runs, finishedLesson
     return [...preparation, step];
   };
   const surprises = practice.filter(
-    ({ run, unassisted, engine }) => run.startsWith('surprise-') && unassisted && engine === 'zookeeper',
+    ({ run, drill, unassisted }) => run.startsWith('surprise-') && unassisted && isFinalSurprise(drill),
   );
   const surprise = {
     kind: 'surprise',

@@ -34,6 +34,7 @@ export type RunInput =
   /** An incident was opened on the drill's servers, or is repairing them. */
   | { readonly kind: 'assisted'; readonly nowMs: number }
   | { readonly kind: 'gaveUp' }
+  | { readonly kind: 'abortedByOperator' }
   /** The wait for the steady state begins only now. */
   | { readonly kind: 'applicationStarted'; readonly nowMs: number }
   /** The response to `injectionCompleted`. */

@@ -11,6 +11,7 @@ import { durationText } from '#base/duration-text.ts';
 import { createSeededRandom } from '#base/seeded-random.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { drillMessages } from '#i18n/messages/drill.en.ts';
+import { drillsMessages } from '#i18n/messages/drills.en.ts';
 import type { Check } from '../drill-steps.ts';
 import { formatCheck } from '../evaluate-check.ts';
 import { localTextOn } from '../localize.ts';
@@ -157,6 +158,11 @@ export class DrillRun {
         return [];
       case 'gaveUp':
         return this.#giveUp();
+      case 'abortedByOperator':
+        // An abort does not take back a failure.
+        return this.failure === null
+          ? this.#end(this.#endingOf('aborted', drillsMessages.abortedByOperator))
+          : this.#giveUp();
       case 'scanned':
         this.injection.markScanned(input.nowMs);
         return [];

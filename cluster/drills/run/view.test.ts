@@ -92,6 +92,17 @@ describe('the end of a run', () => {
     expect(String(harness.view().failure)).toBe('An unsafe action was taken.');
   });
 
+  it.each([
+    [0, 'aborted'],
+    [1, 'notRecovered'],
+  ])('after %d unsafe actions, an abort ends the run as %s', (count, ending) => {
+    const harness = duringIncident();
+    harness.changes = { actions: Array.from({ length: count }, () => unsafeRestart(harness.nowMs)) };
+    harness.observe('degraded');
+    harness.run.step({ kind: 'abortedByOperator' });
+    expect(harness.run.ending?.kind).toBe(ending);
+  });
+
   it('reports a condition that can no longer be met and still ends on recovery', () => {
     const success = [...harnessDrillFile.success, { probe: 'elapsed', tolerance: { max: 5 } }];
     const harness = duringIncident({}, { success });

@@ -9,8 +9,7 @@ import type { OperatorHandlers } from '#control/console-server/ports.ts';
 import { ambiguousSettings } from '#drills/answers/setting-names.ts';
 import { incorrect } from '#drills/run/grade-diagnosis.ts';
 import type { RunInput } from '#drills/run/messages.ts';
-import { bilingual } from '#i18n/chinese.ts';
-import { drillsErrors, drillsMessages } from '#i18n/messages/drills.en.ts';
+import { drillsErrors } from '#i18n/messages/drills.en.ts';
 import type { RunningDrill } from './running-drill.ts';
 
 export function operatorHandlers(currentRun: () => RunningDrill | undefined): OperatorHandlers {
@@ -37,8 +36,7 @@ export function operatorHandlers(currentRun: () => RunningDrill | undefined): Op
     'drill.assist': ({ incident }) =>
       withRun((run) => (run.view().elapsedMs === null ? stillPreparing : run.assist(incident))),
     'drill.finish': () => dispatch(() => ({ kind: 'gaveUp' })),
-    'drill.abort': () =>
-      dispatch(() => ({ kind: 'stopped', why: bilingual(drillsMessages.abortedByOperator) })),
+    'drill.abort': () => dispatch(() => ({ kind: 'abortedByOperator' })),
   };
 }
 

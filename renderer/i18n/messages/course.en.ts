@@ -78,7 +78,8 @@ export const en = {
   'drillPanel.declared': 'Declared at {time}',
   'hints.left': '{left} left',
   'hints.none': 'No hints left.',
-  'abort.prompt': 'Abort the drill? It will not be scored, and its ensemble will be deleted.',
+  'abort.prompt':
+    'Abort the drill? Its ensemble will be deleted. It is not scored unless it has already failed.',
   'giveUp.start': 'Give up',
   'giveUp.prompt': 'Give up? The run is scored as failed, and the debrief shows the cause and the solution.',
   'giveUp.finish': 'Finish',

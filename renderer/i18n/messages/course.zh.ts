@@ -77,7 +77,7 @@ export const zh = {
   'drillPanel.declared': '已于 {time} 宣布',
   'hints.left': '还剩 {left} 条',
   'hints.none': '没有更多提示了。',
-  'abort.prompt': '要中止演练吗？本次不会评分，演练集群会被删除。',
+  'abort.prompt': '要中止演练吗？演练集群会被删除。除非演练已经失败，否则本次不会评分。',
   'giveUp.start': '放弃',
   'giveUp.prompt': '要放弃吗？本次将记为未通过，复盘会给出原因和解决方法。',
   'giveUp.finish': '结束',

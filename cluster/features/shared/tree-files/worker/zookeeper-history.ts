@@ -22,6 +22,8 @@ const attemptsMax = 4;
 export class ZooKeeperHistory {
   #directories: readonly ServerDirectories[] = [];
   #committed: readonly number[] = [];
+  /** By the zxid of a snapshot that has been read: its last transaction, which it shows to have been applied. */
+  #fuzzyEnds = new Map<number, number>();
 
   async list({ directories, committed, replacements }: HistorySource): Promise<HistoryFiles> {
     // The start of an epoch is no transaction, so no log shows that it has been reached.
@@ -32,6 +34,9 @@ export class ZooKeeperHistory {
     );
     const snapshots = groups.flat();
     this.#directories = directories;
+    this.#fuzzyEnds = new Map(
+      [...this.#fuzzyEnds].filter(([named]) => snapshots.some(({ zxid }) => zxid === named)),
+    );
     this.#committed = [
       ...committed,
       ...replacements.map(({ afterZxid }) => afterZxid),
@@ -51,10 +56,10 @@ export class ZooKeeperHistory {
 
   async #open(file: string, skipped: number) {
     const { imported, zxid, endZxid } = await readBase(file);
+    this.#fuzzyEnds.set(zxid, endZxid);
     const snapshot = { imported, named: zxid, start: zxid, fuzzyEnd: endZxid };
     return zooKeeperReplay(snapshot, (from, to) => {
-      // A fuzzy snapshot shows that its transactions were applied.
-      const committed = [...this.#committed, endZxid];
+      const committed = [...this.#committed, ...this.#fuzzyEnds.values()];
       const first = Math.max(from, zxid + 1);
       return first > to ? [] : this.#read({ from: first, to }, { committed, skipped });
     });
