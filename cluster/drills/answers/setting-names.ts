@@ -65,3 +65,7 @@ function bareName(word: string): string {
     .toLowerCase()
     .replace(/^zookeeper\.|\d+[kmg]?\.?$|[._-]/g, '');
 }
+
+/** A submitted diagnosis can have a whole sentence in place of the setting. */
+export const settingName = (text: string): string =>
+  (/\s/.test(text) && findSettings(text).join(', ')) || text;

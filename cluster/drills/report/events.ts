@@ -9,7 +9,7 @@ import { asSentence, concatText } from '#i18n/message.ts';
 import { causesMessages } from '#i18n/messages/causes.en.ts';
 import { reportMessages } from '#i18n/messages/report.en.ts';
 import { fieldOf } from '../actions/action-context.ts';
-import { findSettings } from '../answers/setting-names.ts';
+import { settingName } from '../answers/setting-names.ts';
 import { composeOn, localTextOn } from '../localize.ts';
 
 /** `well` marks restored service or full recovery. */
@@ -195,9 +195,7 @@ export function actionLine({ text, outcome, unsafe, price = 0 }: OperatorAction)
 }
 
 export function describeDiagnosis({ members, cause: kind, setting }: Diagnosis): DisplayText {
-  // A submitted diagnosis can have a whole sentence in place of the setting.
-  const name =
-    setting !== undefined && /\s/.test(setting) ? findSettings(setting).join(', ') || setting : setting;
+  const name = setting === undefined ? setting : settingName(setting);
   const cause = name === undefined ? causesMessages[kind] : concatText`${causesMessages[kind]} (${name})`;
   if (members.length === 0) return cause;
   return reportMessages.causeWithMembers({

@@ -13,6 +13,8 @@ export const applicationTestMessages = defineMessages('applicationTest', {
   thenExpiry: '{fault}, and an expiry follows after the recovery',
   lostFirstReply: 'The reply to the first {request} is lost',
   lostReply: 'The reply to a repeated {request} is lost',
+  lostSeveralReplies:
+    'The application lost {count} replies instead of one, because this computer was overloaded, and did not recover. Repeat the round with `--jobs 1`.',
   lostReplyOn: '{fault}, on {path}',
   lostReplyAt: 'The reply to {request} on {path} is lost',
   instance: 'Instance {instance}',

@@ -15,6 +15,8 @@ export const applicationTest: Translation<typeof applicationTestMessages> &
   thenExpiry: '{fault}，恢复后会话再过期',
   lostFirstReply: '第一个 {request} 的响应丢失',
   lostReply: '一个重复发送的 {request} 的响应丢失',
+  lostSeveralReplies:
+    '由于本机过载，应用丢失了 {count} 个响应而不是一个，并且没有恢复。请用 `--jobs 1` 重新运行这一轮。',
   lostReplyOn: '{fault}，路径为 {path}',
   lostReplyAt: '{path} 上 {request} 的响应丢失',
   instance: '实例 {instance}',

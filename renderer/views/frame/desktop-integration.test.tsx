@@ -23,7 +23,9 @@ async function visit(run: Partial<DrillRunView>): Promise<void> {
 
 it('notifies once of each drill that ended while the window showed its console', async () => {
   const notify = vi.fn();
-  Object.assign(window, { musterDesktop: { notify, setPageState: vi.fn(), onMenuCommand: () => vi.fn() } });
+  Object.assign(window, {
+    musterDesktop: { notify, setPageState: async () => ({ ok: true }), onMenuCommand: () => vi.fn() },
+  });
   const passed = { phase: 'finished', outcome: { result: 'passed', isUnsafe: false, total: 90 } } as const;
   await visit({});
   await visit(passed);

@@ -39,7 +39,11 @@ export function DesktopIntegration() {
     screens,
   } satisfies PageState);
   useEffect(() => {
-    void desktopBridge()?.setPageState(JSON.parse(pageState));
+    void desktopBridge()
+      ?.setPageState(JSON.parse(pageState))
+      .then((result) => {
+        if (!result.ok) throw new Error(`The app refused the state of the page: ${result.error}`);
+      });
   }, [pageState]);
   const runCommand = useEffectEvent((command: MenuCommand) => {
     if (command === 'glossary') dispatch({ kind: 'frame.changed', change: { help: '' } });

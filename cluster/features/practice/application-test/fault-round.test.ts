@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { type ControlOptions, observeControl } from './control-round.ts';
-import { runFaultRound } from './fault-round.ts';
+import { runFaultRound, verdictOf } from './fault-round.ts';
 import type { RoundOptions } from './round-options.ts';
 import { expectationOf, noTrial } from './rules/expectation.ts';
 import { connectedClient } from './tested-application.ts';
+import { expectationFrom, findingsOf, record } from './testing/scripted-record.ts';
 import { SimulatedClient } from './testing/simulated-client.ts';
 
 /** Registers at `atMs`, and again `againMs` after the fault. */
@@ -220,4 +221,16 @@ describe('a round', () => {
     expectation.control.addSession({ timeoutMs: 6_000, requestedTimeoutMs: 30_000 }, 0);
     expect(await round(service(0, 31_000), { expectation })).toEqual([]);
   });
+});
+
+it.each([
+  [[1], 'failed'],
+  [[1, 30], 'notTested'],
+])('judges a missing registration after lost replies in the steps %j as %s', (steps, status) => {
+  const expected = expectationFrom(record(() => [{ owns: ['/services/a'] }]));
+  const run = record((step) => [
+    { sends: steps.includes(step) ? [['create', '/a', { outcome: 'lost' }]] : [] },
+  ]);
+  const differences = { findings: findingsOf(expected, run), evidence: [], isAlike: false, notes: [] };
+  expect(verdictOf(differences, run).status).toBe(status);
 });

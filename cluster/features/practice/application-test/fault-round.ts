@@ -146,6 +146,10 @@ export function verdictOf(
     items: joinText(evidence, ', '),
   });
   const ordered = [...findings.filter((it) => !isDoubt(it)), ...findings.filter(isDoubt)];
+  const count = (record?.state.lostReply?.laterLosses ?? 0) + 1;
+  // The findings may be due to losses that the round does not describe.
+  if (findings.length > 0 && count > 1)
+    return { status: 'notTested', summary: messages.lostSeveralReplies({ count }), findings: [] };
   const status = findings.length === 0 ? 'passed' : findings.every(isDoubt) ? 'notTested' : 'failed';
   const secondMs = (record?.state.secondFaultAtMs ?? 0) - (record?.state.faultAtMs ?? 0);
   const second =

@@ -2,6 +2,7 @@
 
 import { Check, CircleDashed, X } from 'lucide-react';
 import type { DrillRunView, SubmittedDiagnosis } from '#api/drills/drills.ts';
+import { settingName } from '#drills/answers/setting-names.ts';
 import { causesMessages } from '#i18n/messages/causes.en.ts';
 import { capitalize } from '#i18n/template.ts';
 import { stopwatch } from '#renderer/format/time.ts';
@@ -83,7 +84,7 @@ export function DiagnosisResult({ submission }: { readonly submission: Submitted
         <span className="block text-xs break-words text-ink-2">
           {members.length > 0 && `${members.join(', ')}: `}
           {capitalize(localize(causesMessages[cause]))}
-          {setting !== undefined && ` (${setting})`}
+          {setting !== undefined && ` (${settingName(setting)})`}
         </span>
       </span>
     </p>

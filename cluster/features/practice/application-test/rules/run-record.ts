@@ -118,6 +118,9 @@ export interface Activity {
   paths: number;
 }
 
+/** Several instances can lose a reply at once. A client notices a loss only after most of its session timeout. */
+const simultaneousMs = 1_000;
+
 export interface LostReply {
   readonly request: TracedRequest;
   readonly session: string;
@@ -126,6 +129,8 @@ export interface LostReply {
   readonly later: TracedRequest[];
   /** The session has deleted the znode before it created the next one. */
   isRemoved: boolean;
+  /** The replies that were lost long after this one, because the fault was undone late on an overloaded machine. */
+  laterLosses: number;
 }
 
 export interface ProcessEnd {
@@ -384,8 +389,16 @@ export class RunRecord {
       if (session.isTested) this.tested.add(key);
     }
     this.#followSequential(request, session.id);
-    if (outcome === 'lost')
-      this.#state.lostReply ??= { request, session: session.id, atMs, later: [], isRemoved: false };
+    if (outcome !== 'lost') return;
+    this.#state.lostReply ??= {
+      request,
+      session: session.id,
+      atMs,
+      later: [],
+      isRemoved: false,
+      laterLosses: 0,
+    };
+    if (atMs - this.#state.lostReply.atMs >= simultaneousMs) this.#state.lostReply.laterLosses += 1;
   }
 
   #addFailure(subject: Omit<Failure, 'sent'>, request: Sent & { readonly path: string }): void {
