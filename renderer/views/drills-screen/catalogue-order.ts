@@ -73,7 +73,8 @@ const byId: Comparator = (a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0);
 const byLevel: Comparator = (a, b) => a.level - b.level || byId(a, b);
 
 const comparators: Readonly<Record<CatalogueOrder, Comparator>> = {
-  level: byLevel,
+  // Only the first rows are shown, and the user's own drills are few.
+  level: (a, b) => Number(a.origin === 'built-in') - Number(b.origin === 'built-in') || byLevel(a, b),
   stalest: (a, b) =>
     (inEitherMode(a).lastPassedAtMs ?? 0) - (inEitherMode(b).lastPassedAtMs ?? 0) || byLevel(a, b),
   weakest: (a, b) => (inEitherMode(a).lastScore ?? -1) - (inEitherMode(b).lastScore ?? -1) || byLevel(a, b),
