@@ -20,7 +20,6 @@ import { type Files, soundFiles } from '#features/production/outage/incident/tes
 import { runIncidentJob } from '#features/production/outage/incident/worker/incident-jobs.ts';
 import { created, txn, txnLog } from '#zookeeper-files/format/write-txn.ts';
 import { runCli } from '../run-cli.ts';
-import { runtime } from '../shared/runtime.ts';
 import { connectionStore } from '../shared/select-connection.ts';
 
 type Command = 'recover' | 'restart';
@@ -97,7 +96,7 @@ function setUp(
 async function fromCli(command: Command, answer: 'yes' | 'no'): Promise<string> {
   const input = Object.assign(new PassThrough(), { isTTY: true });
   const printed: string[] = [];
-  vi.spyOn(runtime, 'stdin').mockReturnValue(input);
+  vi.spyOn(process, 'stdin', 'get').mockReturnValue(input as unknown as typeof process.stdin);
   for (const stream of [process.stdout, process.stderr])
     vi.spyOn(stream, 'write').mockImplementation((text) => {
       if (/: $|later\. $/.test(String(text))) setImmediate(() => input.write(`${answer}\n`));

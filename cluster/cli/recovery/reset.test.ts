@@ -4,7 +4,6 @@ import { PassThrough } from 'node:stream';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { temporaryFolder } from '#control/supervisor/testing/temporary-folder.ts';
 import { runCli } from '../run-cli.ts';
-import { runtime } from '../shared/runtime.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -24,7 +23,7 @@ it.each([
   writeFileSync(join(folder, 'ensemble.json'), '{');
   const input = Object.assign(new PassThrough(), { isTTY: answer !== null });
   input.write(`${answer ?? 'y'}\n`);
-  vi.spyOn(runtime, 'stdin').mockReturnValue(input);
+  vi.spyOn(process, 'stdin', 'get').mockReturnValue(input as unknown as typeof process.stdin);
   for (const stream of [process.stdout, process.stderr]) {
     const { isTTY } = stream;
     onTestFinished(() => void Object.assign(stream, { isTTY }));

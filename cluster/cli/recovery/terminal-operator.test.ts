@@ -1,7 +1,6 @@
 import { PassThrough } from 'node:stream';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { sampleDiagnosis } from '#features/production/outage/diagnosis/report/testing/sample-diagnosis.ts';
-import { runtime } from '../shared/runtime.ts';
 import { TerminalOperator } from './terminal-operator.ts';
 
 afterEach(() => void vi.restoreAllMocks());
@@ -14,7 +13,7 @@ function terminal(typed: readonly string[], { isTTY = true, yes = false } = {}) 
     new AbortController(),
   ];
   const printed: string[] = [];
-  vi.spyOn(runtime, 'stdin').mockReturnValue(input);
+  vi.spyOn(process, 'stdin', 'get').mockReturnValue(input as unknown as typeof process.stdin);
   for (const stream of [process.stdout, process.stderr])
     vi.spyOn(stream, 'write').mockImplementation((text) => {
       if (String(text).endsWith(' '))

@@ -49,6 +49,11 @@ it('searches both languages and filters by mode, level and staleness', () => {
   ]).toEqual([['D02'], ['D01'], ['D01']]);
 });
 
+it("lists the user's own drills first", () => {
+  const drills = [drill('D01'), drill('orders', { level: 3, origin: 'orders.yaml' })];
+  expect(ids(filterDrills(drills, defaultFilter, nowMs))).toEqual(['orders', 'D01']);
+});
+
 it('extracts the incident name without its description', () => {
   expect(incidentName('Cloudflare, 2 November 2020: partial switch failure')).toBe(
     'Cloudflare, 2 November 2020',
