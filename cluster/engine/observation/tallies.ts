@@ -73,6 +73,12 @@ export class Tallies {
   }
 }
 
+/** One event gives every watcher of a znode a row with the same path. */
+let latest = { path: '', key: '' };
+
 /** Equal for the paths and patterns that are counted together. */
-export const patternKey = (path: string | null): string =>
-  path === null ? '' : `${generalize(path)}${path.endsWith('/**') ? '*' : ''}`;
+export function patternKey(path: string | null): string {
+  if (path === null) return '';
+  if (path !== latest.path) latest = { path, key: `${generalize(path)}${path.endsWith('/**') ? '*' : ''}` };
+  return latest.key;
+}

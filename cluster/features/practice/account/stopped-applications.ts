@@ -17,9 +17,8 @@ export function closeStoppedApplications(sessions: SessionHistory, { state, requ
     if (first === undefined || !isStoppedPath(first)) return false;
     return [...watched.keys(), ...sessions.ephemerals.pathsOf(id)].every(isStoppedPath);
   };
-  const ends = sessions.live.flatMap((session) => {
-    const atMs = session.connection.closedAtMs;
-    return atMs !== null && isStopped(session) ? ({ session, kind: 'closed', atMs } as const) : [];
-  });
+  const ends = sessions.live
+    .filter((session) => session.connection.closedAtMs !== null && isStopped(session))
+    .map((session) => ({ session, kind: 'closed', atMs: session.connection.closedAtMs ?? 0 }) as const);
   if (ends.length > 0) sessions.end(ends);
 }
