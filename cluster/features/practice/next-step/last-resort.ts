@@ -184,7 +184,7 @@ async function planForcedRecovery(
 ): Outcome<Choice | null> {
   const member = scan.recommended;
   if (member === null) return ok(null);
-  const previewed = await recovery.plan(member);
+  const previewed = await recovery.plan(member, scan);
   if (!previewed.ok) return previewed;
   const { plan } = previewed.value;
   refusals.push(...previewed.value.refusals.map(({ what }) => what));

@@ -37,6 +37,7 @@ const directoryTimeoutMs = 600_000;
 
 export class RecoveryService {
   readonly #environment: RecoveryEnvironment;
+  readonly #previews = new WeakMap<RecoveryScan, RecoveryPreview>();
   #isRunning = false;
   /** Manual checks confirmed by the operator, oldest first. */
   #confirmations: readonly ManualConfirmation[] = [];
@@ -58,12 +59,16 @@ export class RecoveryService {
         { dataFolder: ensembleStore.path },
         { timeoutMs: planTimeoutMs },
       );
-    const preview = await this.#plan(null);
-    return preview.ok ? ok(preview.value.scan) : preview;
+    const preview = await this.#plan('recommended');
+    if (!preview.ok) return preview;
+    this.#previews.set(preview.value.scan, preview.value);
+    return ok(preview.value.scan);
   }
 
-  plan(survivor: number | null): Promise<Result<RecoveryPreview, ApiError>> {
-    return this.#plan(survivor);
+  /** With the `scan` that has recommended this survivor, the directories are not read again. */
+  async plan(survivor: number | null, scan?: RecoveryScan): Promise<Result<RecoveryPreview, ApiError>> {
+    const known = scan?.recommended === survivor ? this.#previews.get(scan) : undefined;
+    return known === undefined ? this.#plan(survivor) : ok(known);
   }
 
   /** Executes a forced recovery plan. Waits for the survivor to lead unless elections are manual. */
