@@ -31,6 +31,17 @@ describe.skipIf(isZooKeeperMissing)('the ZooKeeper engine', () => {
       expect(read('java.env')).toContain('-Xmx512m');
     });
 
+  it('opens the history that version 5b7025eb retained through a restore', {
+    tags: ['exhaustive'],
+  }, async () => {
+    const home = new MusterHome({ program: join(repositoryRoot, 'dist/node/muster.js') });
+    onTestFinished(() => home.cleanUp());
+    unpackHome('5b7025eb', home.folder);
+    await home.up('--engine', 'zookeeper');
+    expect(String((await home.run(['get', '/flags/checkout', '--up-to', '0x100000007'])).stdout)).toBe('群');
+    await expectRestorableBackup(home, '2027-01-09T210346.578Z-100000004.gz');
+  });
+
   it('undoes the faults that version be890282 left in the files and the configuration', async () => {
     const home = new MusterHome({ program: join(repositoryRoot, 'dist/node/muster.js') });
     onTestFinished(() => home.cleanUp());

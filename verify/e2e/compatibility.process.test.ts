@@ -131,6 +131,14 @@ const releases = [
     formula: 7,
     score: /100 \/ 100/,
   },
+  {
+    release: '5b7025eb',
+    backup: '2027-01-09T210229.963Z-200000005.gz',
+    drillFile: 'drills/own/mine.yaml',
+    run: 'orders-fail-6g1zuq',
+    formula: 8,
+    score: /100 \/ 100/,
+  },
 ] as const;
 
 /** All tests of a release share one Raft ensemble. */
@@ -147,6 +155,7 @@ const homes = {
   '07f928d6': createHome(),
   d1587baa: createHome(),
   be890282: createHome(),
+  '5b7025eb': createHome(),
 };
 const instances = {} as Record<Release, StartedInstance>;
 
@@ -458,6 +467,7 @@ forReleases(
     { release: '07f928d6' },
     { release: 'd1587baa' },
     { release: 'be890282' },
+    { release: '5b7025eb' },
   ] as const,
   ({ release }) => {
     it('keeps every flag of the programs that npm scripts run', () => {
@@ -559,6 +569,39 @@ forRelease('be890282', () => {
     expect(lostValues(stored('progress.json'), await client.command('incident.read', { id }))).toEqual([]);
     const diagnosis = await client.command('incident.diagnosis', { id, collection: 'files', revision: 1 });
     expect(lostValues(stored('results/files.json'), diagnosis)).toEqual([]);
+  });
+});
+
+forRelease('5b7025eb', () => {
+  const home = homes['5b7025eb'];
+
+  it('has the history of the tree, and that of a drill run', async () => {
+    const { stdout, stderr } = await home.run(['get', '/flags/checkout', '--up-to', '0x20000000a']);
+    expect(String(stdout), stderr).toBe('群');
+    const client = await openConsole(instances['5b7025eb']);
+    expect(
+      await client.command('history.znode', {
+        path: '/jobs/job-0000000000',
+        at: null,
+        run: 'orders-fail-6g1zuq',
+      }),
+    ).toMatchObject({ value: { stat: { dataLength: 3 } } });
+  });
+
+  it('opens the saved drill, the campaign and the results of a player', async () => {
+    await home.json('drill', 'validate', join(home.folder, 'drills/own/orders-fail.yaml'));
+    const { runs } = readJson(home.folder, 'results.json');
+    expect(runs).toHaveLength(1);
+    expect(await home.json('drill', 'history', '--player', '夜班')).toMatchObject({ runs });
+    await home.json('drill', 'import', join(home.folder, 'results.json'));
+    // Only the built program has the catalogue.
+    const env = { ...process.env, MUSTER_HOME: home.folder };
+    const args = [join(programs, 'muster.js'), 'drill', 'import', join(home.folder, 'week.json')];
+    expect(spawnSync(process.execPath, args, { env, encoding: 'utf8' })).toMatchObject({ status: 0 });
+    const client = await openConsole(instances['5b7025eb']);
+    expect(await client.command('drill.campaigns', {})).toMatchObject({
+      value: [{ title: 'First week', drills: [{ drill: 'D01' }, { drill: 'orders-fail' }] }],
+    });
   });
 });
 

@@ -20,6 +20,8 @@
  * of shell functions.
  * Version 0.10.0 was killed on each engine, with two autopilot policies and an active fault of every kind. Its home has
  * four drill runs, the incident of the sample outage, and one drill file in each of its two spellings.
+ * Version 0.11.0 deleted `/flags`, and on ZooKeeper then restored its backup, so both data folders have a history. Its
+ * home has a saved drill, an exported campaign, exported and imported results, and the observations of a connection.
  * The ZooKeeper servers' `bin` folders and process logs are omitted, because they describe the machine.
  */
 import { execFileSync } from 'node:child_process';
@@ -38,7 +40,8 @@ export type Release =
   | '51c3623f'
   | '07f928d6'
   | 'd1587baa'
-  | 'be890282';
+  | 'be890282'
+  | '5b7025eb';
 
 export function unpackHome(release: Release, folder: string): void {
   const input = readFileSync(join(import.meta.dirname, `home-${release}.tar.gz`));
