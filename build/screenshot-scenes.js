@@ -59,7 +59,8 @@ const sampleIncident = (tab, content) => ({
 
 /** @type {Readonly<Record<string, Scene>>} */
 export const scenes = {
-  overview: { hash: '#/overview' },
+  // The timeline needs some seconds to show.
+  overview: { hash: '#/overview', prepare: (page) => page.waitForTimeout(5_000) },
   health: { hash: '#/overview', prepare: (page) => openDialog(page, 'h') },
   palette: { hash: '#/overview', prepare: (page) => openDialog(page, 'Control+k') },
   shortcuts: { hash: '#/overview', prepare: (page) => openDialog(page, '?') },
@@ -206,9 +207,8 @@ export const scenes = {
       await page.getByRole('main').getByRole('textbox').first().fill('/old');
       await page.keyboard.press('Enter');
       await page
-        .getByRole('row', { name: /\/old\/api / })
-        .getByRole('cell')
-        .first()
+        .getByRole('row', { name: /perSecond/ })
+        .getByText(/\d:\d\d:/)
         .click();
       await page.getByRole('tree').waitFor();
     },

@@ -90,7 +90,7 @@ async function captureScenes(browser, { address, muster, theme, language }) {
  */
 async function withEnsemble(action) {
   const home = mkdtempSync(join(tmpdir(), 'muster-'));
-  const env = { ...process.env, MUSTER_HOME: home };
+  const env = { ...process.env, MUSTER_HOME: home, MUSTER_COMMAND: 'muster' };
   const flags = [
     'up',
     '--no-open',
@@ -108,7 +108,8 @@ async function withEnsemble(action) {
   try {
     const address = await readConsoleUrl(instance);
     /** @type {Ensemble['muster']} */
-    const muster = (...args) => run(process.execPath, [program, ...args], { env });
+    const muster = (...args) =>
+      run(process.execPath, [program, ...args], { env: { ...env, MUSTER_DATA: join(home, 'data') } });
     for (const args of sampleDataCommands(home)) await muster(...args);
     await action({ address, muster });
   } finally {
