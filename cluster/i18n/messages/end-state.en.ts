@@ -24,6 +24,8 @@ export const endStateMessages = defineMessages('endState', {
   treeUnknown: 'The znodes could not be compared with their state before the incident. {reason}',
   treeTooLarge: 'The tree has more than {limit} znodes.',
   restartUnknown: 'Muster could not finish its restart test. {reason}',
+  ranOutOfMemory:
+    'The tree of member {member} differs after the restart. That server has run out of memory, which can cause this without any mistake of yours.',
   loggedOutOfOrder:
     'The tree differs after the restart, because member {member} logged transactions out of order. This is a defect of ZooKeeper (ZOOKEEPER-4394), and does not count as harm.',
   filesIncomplete: 'The files of member {member} do not hold its data. {reason}',

@@ -15,6 +15,8 @@ export const endState: Translation<typeof endStateMessages> = {
   treeUnknown: '无法将节点与故障前的状态比较。{reason}',
   treeTooLarge: '树中的节点超过 {limit} 个。',
   restartUnknown: 'Muster 未能完成重启测试。{reason}',
+  ranOutOfMemory:
+    '重启后成员 {member} 的数据树不同。该服务器曾耗尽内存，即使你没有操作失误，也可能出现这种情况。',
   loggedOutOfOrder:
     '重启后的树有差异，因为成员 {member} 乱序记录了事务。这是 ZooKeeper 的缺陷（ZOOKEEPER-4394），不计为损害。',
   filesIncomplete: '成员 {member} 的文件没有完整保存其数据。{reason}',

@@ -259,6 +259,13 @@ describe('the check of the servers', () => {
     expect(await checkServers()).toEqual({ ...nothing, ...expected });
   });
 
+  it('reports them as unknown if the server has run out of memory', async () => {
+    const { state, directory, checkServers } = await startMember();
+    writeServerFile(directory.folders.logFile, 'java.lang.OutOfMemoryError: Java heap space');
+    state.onStart = () => Object.assign(state, { respond: openStoreSession(new TestLog()) });
+    expect(await checkServers()).toEqual({ ...nothing, unknown: containing('out of memory') });
+  });
+
   it('claims no restart without a tree to compare, or after an interruption', async () => {
     const { state, checkServers } = await startMember();
     const untested = { ...nothing, unknown: containing('could not finish its restart test') };

@@ -31,6 +31,7 @@ import {
   findMembershipHarm,
   hasChangedServerList,
   hasLoggedOutOfOrder,
+  hasRunOutOfMemory,
 } from './server-harm.ts';
 import { findSettingChanges, readSettings, type SettingChange, type Settings } from './setting-changes.ts';
 import {
@@ -373,6 +374,8 @@ export class EndStateCheck {
       );
       if (!loss.ok) return unlessSlow(messages.notUsable({ member: member.id, reason: loss.error }));
       if (loss.value === null) return [];
+      if (hasRunOutOfMemory(new ServerDirectory(this.#supervisor.dataFolder, member.id).folders.logFile))
+        return this.#unknownBecause(messages.ranOutOfMemory({ member: member.id }));
       const { reordered } = await this.#checkFiles(this.#supervisor.view());
       return reordered.length > 0
         ? this.#unknownBecause(messages.loggedOutOfOrder({ member: reordered.join(', ') }))

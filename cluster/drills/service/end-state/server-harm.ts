@@ -57,6 +57,11 @@ export function hasLoggedOutOfOrder(
   return existsSync(processLog) && /Current zxid \d+ is <= \d+/.test(readFileSync(processLog, 'latin1'));
 }
 
+/** Such a server can have applied only a part of a transaction, and have saved that tree. */
+export function hasRunOutOfMemory(processLog: string): boolean {
+  return existsSync(processLog) && readFileSync(processLog, 'latin1').includes('java.lang.OutOfMemoryError');
+}
+
 /** A drill that adds or removes a member states the intended membership in its success conditions. */
 export function findMembershipHarm(
   drill: Drill,

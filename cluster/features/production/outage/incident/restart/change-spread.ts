@@ -32,12 +32,18 @@ export const mayLoadChange = (member: Member, checked: CheckedEnsemble): boolean
 
 /** After a second edit, a server that already runs with the first has a pending change again, like those that do not. */
 function mayRunWithEarlierEdit(peer: Member, member: Member, checked: CheckedEnsemble): boolean {
-  const [own, theirs] = [inputsOf(member, checked), inputsOf(peer, checked)];
   const rejectedBy = ({ site }: Member) =>
     checked.rejections.flatMap((it) =>
       it.server === site.name && it.isRecent && it.isOfProcess ? it.cause : [],
     );
-  if (rejectedBy(peer).some((cause) => !rejectedBy(member).includes(cause))) return true;
+  return (
+    rejectedBy(peer).some((cause) => !rejectedBy(member).includes(cause)) ||
+    hasStartedSinceFirstEdit(peer, member, checked)
+  );
+}
+
+function hasStartedSinceFirstEdit(peer: Member, member: Member, checked: CheckedEnsemble): boolean {
+  const [own, theirs] = [inputsOf(member, checked), inputsOf(peer, checked)];
   if (own === undefined || theirs === undefined || !hasPendingChange(member, checked)) return false;
   return (
     own.startedAtSeconds < own.firstChangedAtSeconds && own.firstChangedAtSeconds < theirs.startedAtSeconds
@@ -80,13 +86,18 @@ export function runsAsBefore(
 /**
  * The other servers that already run with the pending change of this one. Their files have changed since it started.
  * They were restarted after its own edit, or have the same settings if each server was edited just before its restart.
+ * After a second edit, they include those that have started between the two.
  */
 export function serversWithChangeOf(member: Member, checked: CheckedEnsemble): readonly Member[] {
   const own = inputsOf(member, checked);
   if (own === undefined || !hasPendingChange(member, checked)) return [];
   return checked.context.members.filter((peer) => {
     const theirs = inputsOf(peer, checked);
-    if (theirs === undefined || !isServing(peer) || hasPendingChange(peer, checked)) return false;
+    if (theirs === undefined || !isServing(peer)) return false;
+    if (hasPendingChange(peer, checked))
+      return (
+        own.firstChangedAtSeconds < own.changedAtSeconds && hasStartedSinceFirstEdit(peer, member, checked)
+      );
     const hasSame = theirs.startedAtSeconds > own.changedAtSeconds || theirs.settings === own.settings;
     return hasSame && theirs.changedAtSeconds > own.startedAtSeconds;
   });

@@ -81,7 +81,7 @@ async function divide(
 }
 
 /** With these, a server that rejects the clients has an earlier version of the edit. */
-const seedsWithSecondEdit = [730_112, 910_095];
+const seedsWithSecondEdit = [730_112, 910_095, 266_817_805];
 
 it.each([...seeds, ...seedsWithSecondEdit])(
   'protects the same last server in parts as in one command, with seed %i',
