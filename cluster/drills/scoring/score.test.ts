@@ -103,6 +103,7 @@ it('is an integer from 0 to 100 whose parts add up', () => {
 it('gives a failed run at most 50, and a harmful run no more than any idle run', () => {
   const idle = {
     hasPassed: false,
+    hasLastingHarm: false,
     unsafePoints: 0,
     hintsTaken: 0,
     hasUsedDoctor: false,

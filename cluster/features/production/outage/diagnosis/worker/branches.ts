@@ -105,6 +105,9 @@ export async function findBranches(
   const served = (reference && loadedBy(reference, view)?.part.last) ?? 0;
   function startOf(history: RelatedHistory): number | undefined {
     if (!kept.includes(history) && history.proposals) return history.proposals.from;
+    // The repair can remove the evidence for a doubt, so the incident must learn of it now.
+    if (reference === undefined && history !== main && !history.isCandidate && history.proposals)
+      return history.proposals.from;
     if (history === main) return reference && served + 1;
     return proven.includes(history) ? branchOf(history, main).common + 1 : undefined;
   }

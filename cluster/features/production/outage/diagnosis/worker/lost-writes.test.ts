@@ -1,4 +1,5 @@
 // @module-tag sampled
+
 import { expect, it } from 'vitest';
 import { createSeededRandom, type SeededRandom } from '#base/seeded-random.ts';
 import { sampleSize } from '#build/sample-size.ts';
@@ -15,6 +16,7 @@ import {
 import { type LostWrites, loseWrites } from '#features/production/outage/diagnosis/testing/lost-writes.ts';
 import { type Files, writeEvidence } from '#features/production/outage/diagnosis/testing/outages.ts';
 import type { Action } from '#features/production/outage/repair-plan/actions.ts';
+import { heldBranches } from '#features/production/outage/repair-plan/left-out.ts';
 import { endIdOf } from '#features/production/outage/repair-plan/losses.ts';
 import { planId } from '#features/production/outage/repair-plan/plan.ts';
 import type { Recovery } from '#features/production/outage/repair-plan/situation.ts';
@@ -79,16 +81,20 @@ async function repair(outage: LostWrites, random: SeededRandom) {
   let options: DiagnosisOptions = {};
   const trace: string[] = [];
   let hasDecided = false;
+  // An incident saves these, because a repair can remove the evidence for a doubt.
+  const doubted: string[] = [];
   for (let round = 0; round < roundsMax; round += 1) {
     const folder = writeEvidence(collect(outage));
     const verify = options.verify ?? [];
-    const examine = (given: DiagnosisOptions) => examinePaths([folder], given);
+    const examine = (given: DiagnosisOptions) => examinePaths([folder], { ...given, doubted });
     let examined = await examine(options);
     // Without earlier evidence, only a diagnosis of the servers against themselves has a verdict.
     if (examined.ok && examined.value.repair === null && verify.length === 0)
       examined = await examine({ ...options, verify: [folder] });
     if (!examined.ok) throw new Error(String(examined.error.what));
-    const { repair: chosen, diagnosis } = examined.value;
+    const { repair: chosen, diagnosis, context } = examined.value;
+    for (const { doubt, proposalsId, isContinuation } of heldBranches(context))
+      if (proposalsId && doubt && doubt.kind !== 'noMajority' && !isContinuation) doubted.push(proposalsId);
     trace.push(`${chosen?.decision} ${chosen?.actions.map((it) => `${it.kind}${it.member?.id ?? ''}`)}`);
     if (chosen === null) return { verdict: String(diagnosis.verification), hasDecided, trace };
     const { confirm, choices = [], survivor } = chosen;
@@ -173,3 +179,7 @@ it(
 );
 
 it('does so in 3,000 outages', { tags: ['exhaustive'], timeout: 1_800_000 }, () => checkSeeds(3_000));
+
+it('asks about a doubted ephemeral znode, although the repair of the stopped servers removes the evidence', async () => {
+  expect(await check(266_818_104, {})).toEqual([]);
+});
