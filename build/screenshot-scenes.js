@@ -59,7 +59,7 @@ const sampleIncident = (tab, content) => ({
 
 /** @type {Readonly<Record<string, Scene>>} */
 export const scenes = {
-  // The timeline needs some seconds to show.
+  // The timeline needs a few seconds of history.
   overview: { hash: '#/overview', prepare: (page) => page.waitForTimeout(5_000) },
   health: { hash: '#/overview', prepare: (page) => openDialog(page, 'h') },
   palette: { hash: '#/overview', prepare: (page) => openDialog(page, 'Control+k') },

@@ -594,7 +594,7 @@ forRelease('5b7025eb', () => {
     expect(runs).toHaveLength(1);
     expect(await home.json('drill', 'history', '--player', '夜班')).toMatchObject({ runs });
     await home.json('drill', 'import', join(home.folder, 'results.json'));
-    // Only the built program has the catalogue.
+    // The built-in drills are available only in the built program.
     const env = { ...process.env, MUSTER_HOME: home.folder };
     const args = [join(programs, 'muster.js'), 'drill', 'import', join(home.folder, 'week.json')];
     expect(spawnSync(process.execPath, args, { env, encoding: 'utf8' })).toMatchObject({ status: 0 });

@@ -159,7 +159,7 @@ export class DrillRun {
       case 'gaveUp':
         return this.#giveUp();
       case 'abortedByOperator':
-        // An abort does not take back a failure.
+        // A run that has already failed is recorded as failed, and not as aborted.
         return this.failure === null
           ? this.#end(this.#endingOf('aborted', drillsMessages.abortedByOperator))
           : this.#giveUp();

@@ -73,7 +73,7 @@ const byId: Comparator = (a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0);
 const byLevel: Comparator = (a, b) => a.level - b.level || byId(a, b);
 
 const comparators: Readonly<Record<CatalogueOrder, Comparator>> = {
-  // Only the first rows are shown, and the user's own drills are few.
+  // Custom drills come first, because the list initially shows only its first rows.
   level: (a, b) => Number(a.origin === 'built-in') - Number(b.origin === 'built-in') || byLevel(a, b),
   stalest: (a, b) =>
     (inEitherMode(a).lastPassedAtMs ?? 0) - (inEitherMode(b).lastPassedAtMs ?? 0) || byLevel(a, b),

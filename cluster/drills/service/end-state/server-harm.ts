@@ -57,7 +57,7 @@ export function hasLoggedOutOfOrder(
   return existsSync(processLog) && /Current zxid \d+ is <= \d+/.test(readFileSync(processLog, 'latin1'));
 }
 
-/** Such a server can have applied only a part of a transaction, and have saved that tree. */
+/** A server that has run out of memory may have applied a transaction only in part, and saved that tree. */
 export function hasRunOutOfMemory(processLog: string): boolean {
   return existsSync(processLog) && readFileSync(processLog, 'latin1').includes('java.lang.OutOfMemoryError');
 }

@@ -147,7 +147,7 @@ export function verdictOf(
   });
   const ordered = [...findings.filter((it) => !isDoubt(it)), ...findings.filter(isDoubt)];
   const count = (record?.state.lostReply?.laterLosses ?? 0) + 1;
-  // The findings may be due to losses that the round does not describe.
+  // The round injects one lost reply, so it cannot judge findings that follow several.
   if (findings.length > 0 && count > 1)
     return { status: 'notTested', summary: messages.lostSeveralReplies({ count }), findings: [] };
   const status = findings.length === 0 ? 'passed' : findings.every(isDoubt) ? 'notTested' : 'failed';

@@ -105,7 +105,7 @@ export async function findBranches(
   const served = (reference && loadedBy(reference, view)?.part.last) ?? 0;
   function startOf(history: RelatedHistory): number | undefined {
     if (!kept.includes(history) && history.proposals) return history.proposals.from;
-    // The repair can remove the evidence for a doubt, so the incident must learn of it now.
+    // The incident must record possibly committed proposals now, because the repair can remove the evidence.
     if (reference === undefined && history !== main && !history.isCandidate && history.proposals)
       return history.proposals.from;
     if (history === main) return reference && served + 1;

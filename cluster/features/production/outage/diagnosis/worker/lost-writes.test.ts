@@ -81,7 +81,7 @@ async function repair(outage: LostWrites, random: SeededRandom) {
   let options: DiagnosisOptions = {};
   const trace: string[] = [];
   let hasDecided = false;
-  // An incident saves these, because a repair can remove the evidence for a doubt.
+  // As in an incident, the ids of possibly committed proposals are kept, because a repair can remove the evidence.
   const doubted: string[] = [];
   for (let round = 0; round < roundsMax; round += 1) {
     const folder = writeEvidence(collect(outage));
