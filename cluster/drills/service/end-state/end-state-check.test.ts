@@ -9,6 +9,7 @@ import { expectSuccess, text } from '#client/testing/outcomes.ts';
 import { startScriptedServer } from '#client/testing/scripted-server.ts';
 import { ServerDirectory, writeServerFile } from '#control/drivers/zookeeper/server-directory.ts';
 import { temporaryFolder } from '#control/supervisor/testing/temporary-folder.ts';
+import type { Drill } from '#drills/drill-file.ts';
 import { scriptStep } from '#drills/drill-steps.ts';
 import { ensembleWith, memberWith, reportWith, sampleDrill } from '#drills/testing/sample.ts';
 import type { ClientRequest } from '#engine/store/requests.ts';
@@ -22,7 +23,7 @@ const intact = { kind: 'server', start: { zxid: '9' }, damage: [] as object[] };
 const run = { resolve: (value: unknown) => value, recoverableZxid: null };
 
 /** One member with the znode `/app`. Tests modify `state` to simulate an operator's action or a failed restart. */
-async function startMember(engine: EngineName = 'zookeeper', operators = sampleDrill.operators) {
+async function startMember(engine: EngineName = 'zookeeper', overrides: Partial<Drill> = {}) {
   const state = {
     respond: openStoreSession(new TestLog()),
     /** The kind of request that the member rejects. */
@@ -77,7 +78,7 @@ async function startMember(engine: EngineName = 'zookeeper', operators = sampleD
     },
   };
   const supervisor = { dataFolder, workload, view, operate, recovery: { scan } } as unknown as Supervisor;
-  const drill = { ...sampleDrill, operators, workload: { ...sampleDrill.workload, clients: 1 } };
+  const drill = { ...sampleDrill, ...overrides, workload: { ...sampleDrill.workload, clients: 1 } };
   const before = view();
   const check = new EndStateCheck(drill, supervisor);
   const checkServers = async (signal = new AbortController().signal) =>
@@ -143,7 +144,9 @@ describe('the comparison of the tree', () => {
     'judges a flag that is %s, whose load is %s, if the solution sets %s',
     async (value, state, path, harm) => {
       const reference = [scriptStep.parse({ command: 'znode.set', with: { path } })];
-      const { client, check } = await startMember('raft', { ...sampleDrill.operators, reference });
+      const { client, check } = await startMember('raft', {
+        operators: { ...sampleDrill.operators, reference },
+      });
       await expectSuccess(client.setData({ path: '/app', data: text(value) }));
       await check.saveBaseline();
       const load = {
@@ -259,11 +262,20 @@ describe('the check of the servers', () => {
     expect(await checkServers()).toEqual({ ...nothing, ...expected });
   });
 
-  it('reports them as unknown if the server has run out of memory', async () => {
-    const { state, directory, checkServers } = await startMember();
+  const [excused, blamed] = [{ unknown: containing('out of memory') }, { harm: containing('/app') }];
+
+  it.each([
+    ['excuses a znode that was written during the fault', 'outOfMemory', true, excused],
+    ['does not excuse an older znode', 'outOfMemory', false, blamed],
+    ['excuses nothing in a drill with another cause', 'processTerminated', true, blamed],
+  ] as const)('after a lack of memory, %s', async (_, cause, isWritten, expected) => {
+    const diagnosis = { ...sampleDrill.diagnosis, answer: { ...sampleDrill.diagnosis.answer, cause } };
+    const { state, client, directory, check, checkServers } = await startMember('zookeeper', { diagnosis });
+    await check.saveBaseline();
+    if (isWritten) await expectSuccess(client.setData({ path: '/app', data: text('2') }));
     writeServerFile(directory.folders.logFile, 'java.lang.OutOfMemoryError: Java heap space');
     state.onStart = () => Object.assign(state, { respond: openStoreSession(new TestLog()) });
-    expect(await checkServers()).toEqual({ ...nothing, unknown: containing('out of memory') });
+    expect(await checkServers()).toEqual({ ...nothing, ...expected });
   });
 
   it('claims no restart without a tree to compare, or after an interruption', async () => {

@@ -24,7 +24,7 @@ import { endStateMessages as messages } from '#i18n/messages/end-state.en.ts';
 import { reportMessages } from '#i18n/messages/report.en.ts';
 import type { DrillClients } from '../drill-clients.ts';
 import { findFailingRequests, nextCounts } from './failing-requests.ts';
-import { pathsWithQuota, readTree, type TreeState } from './read-tree.ts';
+import { pathsWithQuota, readTree, type TreeState, type ZnodeState } from './read-tree.ts';
 import { restartMembers } from './restart-members.ts';
 import {
   findDataProblem,
@@ -357,9 +357,14 @@ export class EndStateCheck {
       isSlow || signal.aborted
         ? this.#unknownBecause(messages.restartUnknown({ reason }))
         : this.#harmOf('restart', reason);
+    const isOlderThanFault = (path: string, { mzxid }: ZnodeState) =>
+      this.#baseline?.ok !== true || this.#baseline.value.get(path)?.mzxid === mzxid;
     const findLoss = async (client: ZkClient) => {
       const after = await this.#readTree(client);
-      return after.ok ? ok(findRestartLoss(before.value, after.value)) : after;
+      if (!after.ok) return after;
+      const what = findRestartLoss(before.value, after.value);
+      const hasOlderZnodes = findRestartLoss(before.value, after.value, isOlderThanFault) !== null;
+      return ok(what === null ? null : { what, hasOlderZnodes });
     };
     // A znode that a client deletes during the read looks lost once. The second read sees that its parent has changed.
     const compare = async (client: ZkClient) => {
@@ -374,12 +379,13 @@ export class EndStateCheck {
       );
       if (!loss.ok) return unlessSlow(messages.notUsable({ member: member.id, reason: loss.error }));
       if (loss.value === null) return [];
-      if (hasRunOutOfMemory(new ServerDirectory(this.#supervisor.dataFolder, member.id).folders.logFile))
+      const { logFile } = new ServerDirectory(this.#supervisor.dataFolder, member.id).folders;
+      if (!loss.value.hasOlderZnodes && hasRunOutOfMemory(this.#drill, logFile))
         return this.#unknownBecause(messages.ranOutOfMemory({ member: member.id }));
       const { reordered } = await this.#checkFiles(this.#supervisor.view());
       return reordered.length > 0
         ? this.#unknownBecause(messages.loggedOutOfOrder({ member: reordered.join(', ') }))
-        : this.#harmOf('restart', messages.notUsable({ member: member.id, reason: loss.value }));
+        : this.#harmOf('restart', messages.notUsable({ member: member.id, reason: loss.value.what }));
     });
     const unreadable = (await Promise.all(reads)).flat();
     // The clients report once a second, so their next report can still include answers from before the restart.

@@ -57,8 +57,12 @@ export function hasLoggedOutOfOrder(
   return existsSync(processLog) && /Current zxid \d+ is <= \d+/.test(readFileSync(processLog, 'latin1'));
 }
 
-/** A server that has run out of memory may have applied a transaction only in part, and saved that tree. */
-export function hasRunOutOfMemory(processLog: string): boolean {
+/**
+ * Whether the drill's own fault has exhausted the heap of a server. That server may have applied a transaction only in
+ * part, and saved that tree.
+ */
+export function hasRunOutOfMemory({ diagnosis }: Drill, processLog: string): boolean {
+  if (diagnosis.answer.cause !== 'outOfMemory') return false;
   return existsSync(processLog) && readFileSync(processLog, 'latin1').includes('java.lang.OutOfMemoryError');
 }
 

@@ -125,7 +125,11 @@ export function findActiveCauses(
  * Compares the trees before and after a restart. Clients and the servers may have written since, so a difference counts
  * only if no later transaction explains it.
  */
-export function findRestartLoss(before: TreeState, after: TreeState): DisplayText | null {
+export function findRestartLoss(
+  before: TreeState,
+  after: TreeState,
+  isJudged: (path: string, znode: ZnodeState) => boolean = () => true,
+): DisplayText | null {
   const isDeletedLater = (path: string) =>
     [...ancestorsOf(path)]
       .filter((parent) => after.has(parent))
@@ -133,6 +137,7 @@ export function findRestartLoss(before: TreeState, after: TreeState): DisplayTex
       .slice(0, 1)
       .some((parent) => (after.get(parent)?.pzxid ?? 0) > (before.get(parent)?.pzxid ?? 0));
   const lost = [...before].flatMap(([path, original]) => {
+    if (!isJudged(path, original)) return [];
     const current = after.get(path);
     if (current === undefined) return isDeletedLater(path) ? [] : path;
     if (current.mzxid > original.mzxid) return [];
