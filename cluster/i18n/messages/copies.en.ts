@@ -111,9 +111,9 @@ export const copiesMessages = defineMessages('copies', {
   sessionsClosed:
     'Sessions ({sessions}) are closed and their ephemeral znodes ({ephemerals}) are deleted, because clients may have seen a later state. Clients learn that their sessions have expired.',
   sessionsLeft:
-    'Sessions ({sessions}) are closed and their ephemeral znodes ({ephemerals}) are deleted, because they belong to the clients of other servers.',
+    'Sessions ({sessions}) are closed and their ephemeral znodes ({ephemerals}) are deleted, because their clients use other servers or may have seen another history.',
   addressAcls:
-    'Znodes with an ACL of the scheme `ip` ({count}) still admit only the addresses of the former clients.',
+    'Znodes with an ACL of the scheme `ip` ({count}) still admit only the same addresses, which the clients of other servers may not have.',
   membershipListed:
     'The servers keep their own membership. The result does not carry over the list of servers {ids} in `/zookeeper/config`.',
   needsTtl: 'The tree has TTL znodes, so `extendedTypesEnabled` must be true on every server.',

@@ -84,8 +84,9 @@ export const copies: Translation<typeof copiesMessages> & ErrorTranslation<typeo
   sessionsClosed:
     '客户端可能见过更新的状态，因此关闭会话（{sessions} 个）并删除其临时 znode（{ephemerals} 个）。客户端将得知会话已过期。',
   sessionsLeft:
-    '会话（{sessions} 个）将被关闭，其临时 znode（{ephemerals} 个）将被删除，因为它们属于其他服务器的客户端。',
-  addressAcls: '带有 `ip` 方案 ACL 的 znode（{count} 个）仍然只允许原客户端的地址。',
+    '会话（{sessions} 个）将被关闭，其临时 znode（{ephemerals} 个）将被删除，因为它们的客户端使用其他服务器，或可能见过另一段历史。',
+  addressAcls:
+    '带有 `ip` 方案 ACL 的 znode（{count} 个）仍然只允许原来的地址，而其他服务器的客户端未必使用这些地址。',
   membershipListed: '服务器保留各自的成员配置。结果不会沿用 `/zookeeper/config` 中服务器 {ids} 的列表。',
   needsTtl: '树中有 TTL znode，因此每台服务器的 `extendedTypesEnabled` 都必须为 true。',
   needsBuffer: '某个值有 {size} 字节，因此每台服务器的 `jute.maxbuffer` 都必须大于该值。',

@@ -81,6 +81,7 @@ async function repair(outage: LostWrites, random: SeededRandom) {
   let options: DiagnosisOptions = {};
   const trace: string[] = [];
   let hasDecided = false;
+  let hasKeptSessions = false;
   // As in an incident, the ids of possibly committed proposals are kept, because a repair can remove the evidence.
   const doubted: string[] = [];
   for (let round = 0; round < roundsMax; round += 1) {
@@ -96,7 +97,8 @@ async function repair(outage: LostWrites, random: SeededRandom) {
     for (const { doubt, proposalsId, isContinuation } of heldBranches(context))
       if (proposalsId && doubt && doubt.kind !== 'noMajority' && !isContinuation) doubted.push(proposalsId);
     trace.push(`${chosen?.decision} ${chosen?.actions.map((it) => `${it.kind}${it.member?.id ?? ''}`)}`);
-    if (chosen === null) return { verdict: String(diagnosis.verification), hasDecided, trace };
+    if (chosen === null)
+      return { verdict: String(diagnosis.verification), hasDecided, hasKeptSessions, trace };
     const { confirm, choices = [], survivor } = chosen;
     if (confirm !== null || survivor !== undefined) {
       hasDecided = true;
@@ -110,6 +112,9 @@ async function repair(outage: LostWrites, random: SeededRandom) {
       continue;
     }
     for (const action of chosen.actions) apply(outage.ensemble, action);
+    hasKeptSessions ||= chosen.actions.some(
+      (it) => it.kind === 'install' && it.recovery.plan.sessions === 'kept',
+    );
     options = {
       verify: [...verify, folder],
       confirm: chosen.confirmed,
@@ -117,7 +122,7 @@ async function repair(outage: LostWrites, random: SeededRandom) {
       previous: planId(chosen),
     };
   }
-  return { verdict: 'The plans do not end.', hasDecided, trace };
+  return { verdict: 'The plans do not end.', hasDecided, hasKeptSessions, trace };
 }
 
 /** The zxid ranges that the verdict names together with a server and a copy. */
@@ -137,7 +142,7 @@ async function check(seed: number, counts: Record<string, number>): Promise<read
       ...disk.snapshots.flatMap(({ head }) => historyOf(head)),
     ]),
   );
-  const { verdict, hasDecided, trace } = await repair(outage, random);
+  const { verdict, hasDecided, hasKeptSessions, trace } = await repair(outage, random);
   /** The order of the last acknowledged write whose effect the tree has. A znode that it never had counts as deleted. */
   function servedOrder(path: string): number {
     const served = lastWriteTo(path, ensemble.tree);
@@ -155,6 +160,7 @@ async function check(seed: number, counts: Record<string, number>): Promise<read
     [`does not name ${unnamed.map(({ zxid }) => hexOf(zxid))}`]: unnamed.length > 0,
     'claims everything': missing.length > 0 && verdict.includes('everything'),
     [`asks nothing despite ${signs}`]: missing.length > 0 && signs.length > 0 && !hasDecided,
+    'keeps the sessions despite a doubted loss': missing.length > 0 && signs.length > 0 && hasKeptSessions,
     'asks in an ordinary outage': isOrdinary && hasDecided,
   };
   return Object.entries(problems).flatMap(([problem, isFound]) =>
@@ -180,6 +186,6 @@ it(
 
 it('does so in 3,000 outages', { tags: ['exhaustive'], timeout: 1_800_000 }, () => checkSeeds(3_000));
 
-it('asks about a doubted ephemeral znode, although the repair of the stopped servers removes the evidence', async () => {
+it('closes the session of a doubted ephemeral znode, and asks about it after the evidence is gone', async () => {
   expect(await check(266_818_104, {})).toEqual([]);
 });

@@ -29,17 +29,30 @@ export function recoveryPreviewer(
         [...paths.map((path) => resolve(relativeTo ?? '', path)), ...earlier.map((path) => resolve(path))],
         options,
       );
-      const compare = (survivor: string | null) =>
-        compareCopies(scan, { survivor, limit: null, ...receivers });
+      const compare = (survivor: string | null, closesSessions = receivers.closesSessions) =>
+        compareCopies(scan, { survivor, limit: null, closesSessions });
       const first = await compare(choice.survivor);
       const survivor = choice.survivor ?? survivorToName(first, facts, choice.leaderEnd);
-      const comparison = survivor === choice.survivor ? first : await compare(survivor);
+      const selected = survivor === choice.survivor ? first : await compare(survivor);
+      const mustClose = keepsSessionsOfOtherHistory(selected, facts);
+      const comparison = mustClose ? await compare(survivor, true) : selected;
+      const closesSessions = receivers.closesSessions || mustClose;
       const { plan, histories, copies } = comparison.view;
       assert(plan !== null, 'a comparison has a plan once its survivor is named');
       // A later plan can recover the same tree, and `recover` replaces no file.
       const exportFile = `other-history-${shortId(plan.id, ...inputs)}.jsonl`;
       const branches = await historiesToImport(comparison, facts, exportFile);
-      return ok({ plan, inputs, survivor, histories, copies, exportFile, branches, ...receivers });
+      return ok({
+        plan,
+        inputs,
+        survivor,
+        histories,
+        copies,
+        exportFile,
+        branches,
+        ...receivers,
+        closesSessions,
+      });
     });
 }
 
@@ -49,6 +62,14 @@ function historiesToKeep(comparison: Comparison, facts: ProtocolFacts) {
     mustBeKept(history, comparison, facts) ? historyLetter(index) : [],
   );
   return comparison.view.histories.filter(({ id }) => letters.includes(id));
+}
+
+/** A client that has seen another history would assume that it still has its ephemeral znodes of that history. */
+function keepsSessionsOfOtherHistory(comparison: Comparison, facts: ProtocolFacts): boolean {
+  const { plan } = comparison.view;
+  return (
+    plan?.sessions === 'kept' && historiesToKeep(comparison, facts).some(({ id }) => id !== plan.history)
+  );
 }
 
 /**
