@@ -149,6 +149,8 @@ export const restartMessages = defineMessages('restart', {
     'Clients on {address} were connected before the restart. They now try port {port} of {server}, and cannot stay connected.',
   clientsRejected: 'Since its restart, {server} rejects clients: {message}',
   sameChange: 'The same change is in force on {servers}.',
+  earlierChange:
+    'An earlier version of the change is in force on {servers}. Whether it locks the clients out is unknown.',
   portOpened:
     'Port {port} of {server} now accepts requests without a login, which it rejected before. Check whether the edit has removed a setting.',
   clientLossRemains:

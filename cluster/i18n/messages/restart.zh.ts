@@ -130,6 +130,7 @@ export const restart: Translation<typeof restartMessages> = {
     '{address} 上的客户端在重启前是已连接的。它们现在尝试连接 {server} 的端口 {port}，但无法保持连接。',
   clientsRejected: '{server} 自重启以来一直拒绝客户端：{message}',
   sameChange: '同样的更改也已在{servers}上生效。',
+  earlierChange: '该更改的较早版本已在{servers}上生效，尚不清楚它是否会使客户端无法接入。',
   portOpened: '{server}的端口 {port} 现在接受未登录的请求，而之前会拒绝。请检查这次编辑是否删除了某项设置。',
   clientLossRemains:
     '自 {server} 拒绝客户端以来，它没有任何变化。请先更正它。如果你更正的是客户端，请接受该损失（`--accept-losses`）。',

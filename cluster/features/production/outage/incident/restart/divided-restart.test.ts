@@ -101,7 +101,11 @@ it.each([...seeds, ...seedsWithSecondEdit])(
         if (outcome !== 'failed') return;
         const changed = servers.flatMap(({ id, hasChange }) => (hasChange ? `zk-${id}` : [])).join(', ');
         expect(texts.map(String)).toContain(`To go back, undo the following on ${changed}.`);
-        expect(String(report?.state)).toContain(`Clients are locked out of ${changed}.`);
+        const unknown = /An earlier version of the change is in force on (.*?)\./.exec(texts.join(' '))?.[1];
+        const unseen = servers.filter(({ id }) => unknown?.includes(`zk-${id}`));
+        for (const { startedAt, changedAt } of unseen) expect(startedAt).toBeLessThan(changedAt);
+        const lockedOut = changed.split(', ').filter((name) => !unknown?.includes(name));
+        expect(String(report?.state)).toContain(`Clients are locked out of ${lockedOut.join(', ')}.`);
       },
     );
     expect(ending.outcome).not.toBe('verified');
@@ -235,4 +239,20 @@ it('names the servers on which the change is not in force, and those with the un
   expect(await textsOf('3')).toContain(
     'If your clients cannot use that port, undo the change on zk-1, zk-2, and in the files of zk-3.',
   );
+});
+
+it('does not say that a server with an earlier version of the edit locks the clients out, unless it has', async () => {
+  const [ensemble, home] = [withFirstRestarted({ change: 'replacedTrustStore' }), newHome()];
+  ensemble.check(home);
+  ensemble.editAgain();
+  ensemble.restartByHand(2);
+  for (const server of ensemble.servers.slice(1, 2)) server.rejectedAt = 1_000;
+  const { texts, undoOn, report } = await ensemble.restart(home, { selection: { only: ['3'] } });
+  expect([undoOn, String(report?.state), texts.map(String)]).toEqual([
+    ['zk-1', 'zk-2'],
+    expect.stringContaining('Clients are locked out of zk-2.'),
+    expect.arrayContaining([
+      expect.stringContaining('An earlier version of the change is in force on zk-1.'),
+    ]),
+  ]);
 });

@@ -18,6 +18,7 @@ import {
 import { clientPorts } from '../../runner/client-sockets.ts';
 import {
   doubtsOf,
+  hasPendingChange,
   hasUnknownChange,
   mayLoadChange,
   serversWithChangeOf,
@@ -270,13 +271,15 @@ export class ReturnCheck {
 
   /**
    * The clients need not have tried every server with the change, so one that keeps none of them is named too. So is one
-   * that logs the same new rejection, because it may run with an earlier version of the edit.
+   * that logs the same new rejection. A server with an earlier version of the edit needs the undo, but without such a
+   * rejection it is unknown whether it locks the clients out.
    */
   #endWithClientLoss(
     first: ClientLoss,
     { losses, stayed }: ClientFindings,
-    { processes, rejections }: CheckedEnsemble,
+    checked: CheckedEnsemble,
   ): RestartEnd {
+    const { processes, rejections, context } = checked;
     const name = nameOf(first.member);
     const seen = losses.map(({ member }) => nameOf(member));
     const keepsClients = (server: string) =>
@@ -286,17 +289,21 @@ export class ReturnCheck {
       (it) => it.isRecent && it.isOfProcess && former?.includes(it.cause) === false,
     );
     const causes = recent.flatMap(({ server, cause }) => (seen.includes(server) ? cause : []));
-    this.#progress.addToChangeOf(
-      name,
-      recent.flatMap(({ server, cause }) => (causes.includes(cause) ? server : [])),
-    );
+    const rejecting = recent.flatMap(({ server, cause }) => (causes.includes(cause) ? server : []));
+    this.#progress.addToChangeOf(name, rejecting);
     const others = this.#progress
       .changeOf(name)
       .servers.filter((it) => !seen.includes(it) && !keepsClients(it));
-    const same = { key: clientLossKey, text: messages.sameChange({ servers: others.join(', ') }) };
-    const all = others.length > 0 ? [...losses, same] : losses;
+    const earlier = context.members
+      .filter((it) => hasPendingChange(it, checked))
+      .map(nameOf)
+      .filter((it) => others.includes(it) && !rejecting.includes(it));
+    const same = others.filter((it) => !earlier.includes(it));
+    const lossOn = (servers: readonly string[], message: typeof messages.sameChange) =>
+      servers.length > 0 ? [{ key: clientLossKey, text: message({ servers: servers.join(', ') }) }] : [];
+    const all = [...losses, ...lossOn(same, messages.sameChange), ...lossOn(earlier, messages.earlierChange)];
     return this.#endWithLoss({ name, process: processes.get(name)?.identity }, all, [
-      ...new Set([...seen, ...others]),
+      ...new Set([...seen, ...same]),
     ]);
   }
 
