@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { PastRun } from '#api/drills/drill-report.ts';
 import { currentFormula } from '#api/drills/drill-report.ts';
 import type { DrillSummary } from '#api/drills/drills.ts';
-import { tracks } from '#drills/course/tracks.ts';
+import { courseOf, tracks } from '#drills/course/tracks.ts';
 import { noon } from '#renderer/store/testing/samples.ts';
 import { HostContext } from '../shared/context/host-context.tsx';
 import { sampleRun } from '../testing/sample-run.ts';
@@ -145,6 +145,16 @@ describe('course', () => {
     expect(nextStep()).toContain('Drill Z01');
     const track = screen.getByRole('region', { name: 'On call for ZooKeeper' });
     expect(track.textContent).toMatch(/4 of 14 done.*Z01.*next incident/);
+  });
+
+  it.each([
+    ['Z17', true],
+    ['Z20', false],
+    ['Z01', false],
+  ])('counts an unassisted surprise with %s as the final one: %s', (drill, isDone) => {
+    const runs = [run(90, { run: 'surprise-1', drill, engine: 'zookeeper', unassisted: true })];
+    const last = courseOf(drills, { runs, finishedLessons: [] }).tracks.at(-1)?.steps.at(-1);
+    expect(last).toMatchObject({ kind: 'surprise', isDone });
   });
 
   it('ends with an unassisted surprise on Apache ZooKeeper', async () => {
