@@ -29,7 +29,9 @@ export class ZooKeeperHistory {
     // The start of an epoch is no transaction, so no log shows that it has been reached.
     const groups = directories.map(({ data }) =>
       listDataFiles(data, 'snapshot').filter(
-        ({ zxid }, position) => position === 0 || zxid % epochZxids !== 0,
+        ({ zxid }, position) =>
+          zxid % epochZxids !== 0 ||
+          (position === 0 && !directories.some((directory) => hasLoggedAcross(directory, zxid))),
       ),
     );
     const snapshots = groups.flat();
@@ -86,6 +88,16 @@ export class ZooKeeperHistory {
     }
     return best;
   }
+}
+
+/** A server that receives another tree at the start of an epoch saves a snapshot of it. This one has kept its own. */
+function hasLoggedAcross({ data, logs }: ServerDirectories, epochStart: number): boolean {
+  const snapshots = listDataFiles(data, 'snapshot').map(({ zxid }) => zxid);
+  return (
+    snapshots.some((zxid) => zxid < epochStart) &&
+    !snapshots.includes(epochStart) &&
+    listDataFiles(logs, 'log').some(({ zxid }) => zxid === epochStart + 1)
+  );
 }
 
 /** Ends before a gap or a damaged record. */
