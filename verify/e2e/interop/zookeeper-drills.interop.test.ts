@@ -9,6 +9,7 @@ import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { repositoryRoot } from '#build/make.js';
 import { DrillHistory } from '#drills/service/history.ts';
 import { MusterHome } from '../testing/muster-process.ts';
+import { runShell } from '../testing/shell.ts';
 import { isZooKeeperMissing } from '../testing/zookeeper-ensemble.ts';
 
 const timeout = 300_000;
@@ -159,6 +160,23 @@ describe.skipIf(isZooKeeperMissing)('drills on Apache ZooKeeper', { timeout }, (
       report.endState?.harm.map(({ kind }) => kind),
       stdout,
     ).toEqual(['cause', 'settings', 'settings']);
+  });
+
+  it.each([
+    ['the player for a deleteall in a shell of the drill', true],
+    ['another client for a deleteall in another terminal', false],
+  ])('names %s', { tags: ['exhaustive'] }, async (_, isInShell) => {
+    const { finished } = await startDrill('Z01');
+    const victim = await serverThatIsDown();
+    const server = `127.0.0.1:${(await members()).find(({ id }) => id !== victim)?.clientPort}`;
+    const command = 'deleteall /cloud/config';
+    await (isInShell ? shell(victim, `zkCli.sh -server ${server} ${command}`) : runShell(server, [command]));
+    await home.json('drill', 'diagnose', String(victim), 'corruptLog');
+    await shell(victim, 'cp -r data/version-2 saved && rm data/version-2/* && zkServer.sh start');
+    const { report, stdout } = await finished();
+    expect(stdout).toContain(isInShell ? 'you chose to delete /cloud/config' : 'a client outside the drill');
+    expect(report.actions.some(({ unsafe }) => unsafe.length > 0)).toBe(isInShell);
+    expect(report.loss?.excess).toBeGreaterThan(0);
   });
 
   it('passes Z09 when the server with data is started first', { tags: ['exhaustive'] }, async () => {
