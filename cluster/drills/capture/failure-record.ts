@@ -31,3 +31,11 @@ export interface FailureRecord {
   /** The zxid of the tree, if the history does not reach the moment before the failure. */
   readonly olderTree: string | null;
 }
+
+/** An injection that has failed stays in the list of faults, but has no event. The oldest events may have been dropped. */
+export function wasRefused({ id, injectedAtMs }: FaultRecord, events: readonly EnsembleEvent[]): boolean {
+  return (
+    events.some(({ atMs }) => atMs <= injectedAtMs) &&
+    !events.some(({ kind, facts }) => kind === 'faultInjected' && facts['id'] === id)
+  );
+}

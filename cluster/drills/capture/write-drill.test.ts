@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { fault } from '#api/faults/faults.ts';
+import type { EnsembleEvent } from '#api/history/ensemble-event.ts';
 import type { JournalCommand } from '#api/history/operator-journal.ts';
 import { readExport } from '../drill-tree.ts';
 import { activeFault, ensembleWith } from '../testing/sample.ts';
 import { readDrill } from '../validation/read-drill.ts';
 import { findHarm, listSubtrees, listZnodes } from './carried-tree.ts';
-import type { FailureRecord } from './failure-record.ts';
+import { type FailureRecord, wasRefused } from './failure-record.ts';
 import { type DrillChoices, writeDrill } from './write-drill.ts';
 
 const digest = 'digest:admin:c2VjcmV0aGFzaA==:cdrwa';
@@ -73,6 +74,24 @@ it('names the members by role in the fault, the diagnosis and the repair', () =>
     with: { member: '$first' },
   });
   expect(notCaptured).toEqual([]);
+});
+
+it.each([
+  [{ kind: 'flipBits', part: 'newestSnapshot' }, 1],
+  [{ kind: 'deleteFiles', files: 'snapshots' }, 1],
+  [{ kind: 'deleteFiles' }, 0],
+])('prepares %j with %i snapshots', (request, count) => {
+  const { drill } = save({ faults: [activeFault(fault.parse(request), [3])] });
+  expect(drill.preparation).toMatchObject(Array(count).fill({ with: { action: { kind: 'snapshot' } } }));
+});
+
+it('knows a refused fault by its missing event, unless the events of that time were dropped', () => {
+  const record = { ...activeFault(fault.parse({ kind: 'kill' }), [3]), id: 'f2', injectedAtMs: 50 };
+  const injection = (id: string, atMs: number) =>
+    ({ kind: 'faultInjected', atMs, facts: { id } }) as unknown as EnsembleEvent;
+  expect(wasRefused(record, [injection('f1', 10), injection('f3', 60)])).toBe(true);
+  expect(wasRefused(record, [injection('f1', 10), injection('f2', 55)])).toBe(false);
+  expect(wasRefused(record, [injection('f3', 60)])).toBe(false);
 });
 
 it('permits the loss that the choice of a survivor implies', () => {

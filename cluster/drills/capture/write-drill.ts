@@ -71,7 +71,12 @@ export function writeDrill(
   const secondary = [...new Set(method.steps.map(({ cause }) => cause))]
     .filter((cause) => cause !== root.cause)
     .map(diagnosisOf);
-  const hasBackup = repair.needsBackup || record.hadBackup;
+  const preparation = [
+    ...(needsSnapshot(record)
+      ? [{ command: 'action.run', with: { action: { kind: 'snapshot', member: null } } }]
+      : []),
+    ...(repair.needsBackup || record.hadBackup ? [{ command: 'backup.take', as: 'backup' }] : []),
+  ];
   const drill = {
     format: 2,
     id,
@@ -87,7 +92,7 @@ export function writeDrill(
     ...(application !== undefined && { application: { command: application } }),
     roles: cast.roles,
     variation: {},
-    ...(hasBackup && { preparation: [{ command: 'backup.take', as: 'backup' }] }),
+    ...(preparation.length > 0 && { preparation }),
     method: schedule(method.steps),
     diagnosis: { answer, ...(secondary.length > 0 && { secondary }) },
     success: successChecks(record),
@@ -122,6 +127,15 @@ export function withId(text: string, id: string): string {
   document.set('id', id);
   return document.toString({ lineWidth: 0 });
 }
+
+/** A ZooKeeper server writes a snapshot when it starts, but a new embedded member has none that a fault could damage. */
+const needsSnapshot = ({ engine, faults }: FailureRecord): boolean =>
+  engine !== 'zookeeper' &&
+  faults.some(
+    ({ request: { fault } }) =>
+      (fault.kind === 'flipBits' && fault.part === 'newestSnapshot') ||
+      (fault.kind === 'deleteFiles' && fault.files === 'snapshots'),
+  );
 
 const diskKeywords = (count: number) => (count === 2 ? messages.twoDisksKeywords : messages.diskKeywords);
 

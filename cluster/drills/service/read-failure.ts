@@ -11,7 +11,7 @@ import { fail, ok } from '#base/result.ts';
 import type { FailureSource } from '#control/console-server/ports.ts';
 import { tryFileOperation } from '#control/jobs/file-errors.ts';
 import { findHarm, listZnodes, type SourceZnode } from '#drills/capture/carried-tree.ts';
-import type { FailureRecord, TreeHarm } from '#drills/capture/failure-record.ts';
+import { type FailureRecord, type TreeHarm, wasRefused } from '#drills/capture/failure-record.ts';
 import { readExport } from '#drills/drill-tree.ts';
 import { savedDrillErrors } from '#i18n/messages/saved-drill.en.ts';
 
@@ -59,6 +59,7 @@ export async function readFailure(id: number | null, source: FailureSource): Out
   const injected = faults.value.filter(
     (it) =>
       account !== null &&
+      !wasRefused(it, events.value) &&
       it.injectedAtMs <= toMs &&
       (it.injectedAtMs >= period.fromMs ||
         ((it.healedAtMs ?? toMs) > account.atMs && it.injectedAtMs > period.previousEndMs)),
