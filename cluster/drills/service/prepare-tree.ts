@@ -2,6 +2,7 @@
 
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isConnectionError } from '#api/connection-errors.ts';
 import type { Outcome } from '#api/errors.ts';
 import { znodePath } from '#api/tree/znode.ts';
 import type { InvokeCommand } from '#app/execute.ts';
@@ -12,6 +13,20 @@ import { tryFileOperation } from '#control/jobs/file-errors.ts';
 import { fieldOf } from '#drills/actions/action-context.ts';
 import type { Drill } from '#drills/drill-file.ts';
 import { rootOfExport } from '#drills/drill-tree.ts';
+
+const attemptsMax = 4;
+
+/** A busy machine can end a connection during an import. A repeated import gives the same tree. */
+export async function repeatAfterConnectionLoss(
+  work: () => Outcome<unknown>,
+  untilHealthy: () => Promise<void>,
+): Outcome<unknown> {
+  for (let attempt = 1; ; attempt += 1) {
+    const outcome = await work();
+    if (outcome.ok || attempt === attemptsMax || !isConnectionError(outcome.error)) return outcome;
+    await untilHealthy();
+  }
+}
 
 export async function importTree(
   { tree }: Drill,

@@ -1,5 +1,6 @@
 /** Brings a drill's new ensemble to the point at which its clients are running. */
 
+import type { Outcome } from '#api/errors.ts';
 import { createCommandInvoker, type InvokeCommand } from '#app/execute.ts';
 import type { RunningInstance } from '#app/instance.ts';
 import { ok } from '#base/result.ts';
@@ -12,7 +13,7 @@ import { drillMessages } from '#i18n/messages/drill.en.ts';
 import { treeRoot } from './end-state/tree-harm.ts';
 import { executeInDrill } from './execute-in-drill.ts';
 import { electFirstLeader } from './first-leader.ts';
-import { createMissing, importTree } from './prepare-tree.ts';
+import { createMissing, importTree, repeatAfterConnectionLoss } from './prepare-tree.ts';
 import type { RunClock } from './run-clock.ts';
 
 /** Covers ensemble and workload startup on a machine that may be running other drills. */
@@ -74,13 +75,22 @@ export async function startWorkload(drill: Drill, context: StartupContext): Prom
   // It reports `highestZxid` errors at its next start. A distraction therefore precedes all writes.
   const distractionProblem = await runCommands(context.distraction);
   if (distractionProblem !== null) return distractionProblem;
-  if (context.treeFile !== null && !isOver()) {
+  const importing = (work: () => Outcome<unknown>) =>
+    repeatAfterConnectionLoss(
+      async () => (isOver() ? ok(null) : work()),
+      async () => {
+        deadlineMs = clock.nowMs() + startupTimeoutMs;
+        await wait();
+        await until(isHealthy);
+      },
+    );
+  if (context.treeFile !== null) {
     const { backups, settings } = instance.supervisor;
     const copy = { file: context.treeFile, path: treeRoot, credential: settings.copyCredential };
-    const imported = await backups.restorer.importCopy(copy);
+    const imported = await importing(() => backups.restorer.importCopy(copy));
     if (!imported.ok) return apiErrorText(imported.error);
   }
-  const imported = isOver() ? ok(null) : await importTree(drill, instance.supervisor, send);
+  const imported = await importing(() => importTree(drill, instance.supervisor, send));
   if (!imported.ok) return apiErrorText(imported.error);
   deadlineMs = clock.nowMs() + startupTimeoutMs;
   context.onEnsembleReady();

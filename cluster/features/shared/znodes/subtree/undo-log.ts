@@ -1,4 +1,5 @@
 /** Runs a write with an undo file, which has what the write overwrites or deletes before the write is sent. */
+import { isConnectionError } from '#api/connection-errors.ts';
 import type { ApiError, Outcome } from '#api/errors.ts';
 import type { TreeWarning } from '#api/tree/tree-warnings.ts';
 import type { UndoRule } from '#api/tree/write-impact.ts';
@@ -43,10 +44,6 @@ const noLog: UndoLog = {
   sending: ignore,
   sent: ignore,
 };
-
-/** After such an error, a further request would only wait for another timeout. */
-export const isConnectionError = ({ code }: ApiError): boolean =>
-  ['unreachable', 'noQuorum', 'deadline', 'outcomeUnknown'].includes(code);
 
 /** The error of a write that has changed something has the id of the file in `facts.undo`. */
 export async function withUndoLog<Value>(

@@ -1,4 +1,5 @@
 /** Saves an undo file before a `set`, `delete` or `setACL` of one znode. Without the file, nothing is written. */
+import { isConnectionError } from '#api/connection-errors.ts';
 import type { ApiError, Outcome } from '#api/errors.ts';
 import { isMasked } from '#api/tree/acl.ts';
 import type { UndoRule } from '#api/tree/write-impact.ts';
@@ -9,11 +10,7 @@ import type { Znodes } from '#control/console-server/ports.ts';
 import type { Stat } from '#engine/store/records.ts';
 import { decodeBytes } from '#features/shared/znodes/client/znode-convert.ts';
 import { undoLoginWarnings } from '#features/shared/znodes/subtree/set-acls.ts';
-import {
-  isConnectionError,
-  type LoggedWrite,
-  withUndoLog,
-} from '#features/shared/znodes/subtree/undo-log.ts';
+import { type LoggedWrite, withUndoLog } from '#features/shared/znodes/subtree/undo-log.ts';
 import { Warnings, warningsField } from '#features/shared/znodes/subtree/warnings.ts';
 import { childrenCreated } from '#features/shared/znodes/subtree/znode-facts.ts';
 import { digestOf, type UndoRecord } from '#features/shared/znodes/undo/files/undo-format.ts';
