@@ -23,14 +23,22 @@ const otherRepairs: Readonly<Record<string, string>> = {
 const destroysFiles = ['deleteFiles', 'flipBits', 'tornWrite', 'ignoreFsync'];
 /** The bookkeeping of backups is no part of a repair. */
 const ignored = /^(?:backup\.(?:schedule|import|delete|verify)|tree\.(?:giveUp|limitRate))$/;
+/** The ports and the folders differ in each ensemble. */
+const ownSetting = /^server\.|(?:dir|port)$/i;
+const configurationFiles: Readonly<Record<string, string>> = {
+  'conf/zoo.cfg': 'ZooCfg',
+  'conf/java.env': 'JavaEnv',
+};
 
 export class RepairCapture {
   readonly steps: Step[] = [];
+  /** Saves the files that the steps write back. */
+  readonly preparation: Step[] = [];
   /** The same commands, with the members of this failure. */
   readonly commands: { readonly command: string; readonly input: Input }[] = [];
   readonly notCaptured: DisplayText[] = [];
   expectedLoss: Step | undefined;
-  /** The author's single writes, which the reference replaces with a restore. */
+  /** The author's single writes, which the reference replaces with a restore or with one file. */
   writesByHand = 0;
   needsBackup = false;
   readonly #record: FailureRecord;
@@ -86,6 +94,10 @@ export class RepairCapture {
     const { member, path } = input;
     if (name.startsWith('recovery.')) return this.#addRecovery(name, input, atMs);
     if (name === 'backup.restore') return this.#addRestore(input);
+    if (name === 'serverFile.write' && String(path) in configurationFiles)
+      return this.#addOriginal(Number(member), String(path));
+    if (name === 'serverFile.set' && ownSetting.test(String(input['name'])))
+      return this.#addOriginal(Number(member), `conf/${input['file']}`);
     if (name === 'backup.take') this.#run(name, {});
     else if (name === 'serverFile.write' && String(path).endsWith('myid'))
       this.#run(name, { member, path, text: `${this.#cast.name(Number(member))}\n` });
@@ -94,6 +106,22 @@ export class RepairCapture {
     else if (['serverFile.write', 'session.expire'].includes(name) || !drillPropertiesOf(name).isScriptable)
       return false;
     else this.#run(name, 'version' in input ? { ...input, version: -1 } : input);
+    return true;
+  }
+
+  /** An edit that means nothing on another ensemble is known only if it corrects an injected mistake. */
+  #addOriginal(member: number, path: string): boolean {
+    const isMisconfigured = this.#record.faults.some(
+      ({ request, members }) => request.fault.kind === 'misconfigure' && members.includes(member),
+    );
+    const role = this.#cast.name(member);
+    if (!isMisconfigured || typeof role !== 'string') return false;
+    const as = `${role.slice(1)}${configurationFiles[path]}`;
+    if (this.preparation.some((step) => step['as'] === as)) this.writesByHand += 1;
+    else {
+      this.preparation.push({ command: 'serverFile.read', with: { member: role, path }, as });
+      this.#run('serverFile.write', { member, path, text: `$${as}.text` });
+    }
     return true;
   }
 

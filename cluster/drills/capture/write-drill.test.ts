@@ -94,6 +94,34 @@ it('knows a refused fault by its missing event, unless the events of that time w
   expect(wasRefused(record, [injection('f3', 60)])).toBe(false);
 });
 
+describe('an edit of a server that names its ports', () => {
+  const set = (atMs: number, name: string, value: string) =>
+    commandAt(atMs, 'serverFile.set', { member: 3, file: 'zoo.cfg', name, value });
+  const commands = [
+    set(9_000, 'server.1', '127.0.0.1:26484:29812'),
+    set(9_100, 'server.2', '127.0.0.1:29625:26146'),
+    set(9_200, 'initLimit', '20'),
+  ];
+
+  it('becomes one write of the file from before the fault', () => {
+    const faults = [activeFault(fault.parse({ kind: 'misconfigure' }), [3])];
+    const { drill, notCaptured } = save({ engine: 'zookeeper', faults, commands });
+    const file = { member: '$first', path: 'conf/zoo.cfg' };
+    expect(drill.preparation).toMatchObject([{ command: 'serverFile.read', with: file, as: 'firstZooCfg' }]);
+    expect(drill.operators.reference.slice(3)).toMatchObject([
+      { command: 'serverFile.write', with: { ...file, text: '$firstZooCfg.text' } },
+      { command: 'serverFile.set', with: { name: 'initLimit', value: '20' } },
+    ]);
+    expect([drill.operators.extraActions, notCaptured]).toEqual([1, []]);
+  });
+
+  it('is not captured if no fault has changed that file', () => {
+    const { text, notCaptured } = save({ engine: 'zookeeper', commands });
+    expect(text).not.toContain('127.0.0.1');
+    expect(notCaptured).toContainEqual(expect.stringContaining('serverFile.set'));
+  });
+});
+
 it('permits the loss that the choice of a survivor implies', () => {
   const { drill } = save({
     faults: [activeFault(fault.parse({ kind: 'deleteFiles' }), [2, 3])],

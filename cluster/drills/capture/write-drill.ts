@@ -76,6 +76,7 @@ export function writeDrill(
       ? [{ command: 'action.run', with: { action: { kind: 'snapshot', member: null } } }]
       : []),
     ...(repair.needsBackup || record.hadBackup ? [{ command: 'backup.take', as: 'backup' }] : []),
+    ...repair.preparation,
   ];
   const drill = {
     format: 2,
