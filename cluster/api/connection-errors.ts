@@ -1,6 +1,6 @@
-/** Tells the errors of the connection from the answers of a server. This module does not load Zod. */
+/** Classifies API errors as connection errors. It is separate from `errors.ts`, so that callers do not load Zod. */
 import type { ApiError } from './errors.ts';
 
-/** After such an error, an immediate further request would only wait for another timeout. */
+/** Whether the request failed because the ensemble was unavailable or did not respond. */
 export const isConnectionError = ({ code }: ApiError): boolean =>
   ['unreachable', 'noQuorum', 'deadline', 'outcomeUnknown'].includes(code);

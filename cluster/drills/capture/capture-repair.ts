@@ -23,7 +23,7 @@ const otherRepairs: Readonly<Record<string, string>> = {
 const destroysFiles = ['deleteFiles', 'flipBits', 'tornWrite', 'ignoreFsync'];
 /** The bookkeeping of backups is no part of a repair. */
 const ignored = /^(?:backup\.(?:schedule|import|delete|verify)|tree\.(?:giveUp|limitRate))$/;
-/** The ports and the folders differ in each ensemble. */
+/** Matches the properties whose values are ports or paths, which differ between ensembles. */
 const ownSetting = /^server\.|(?:dir|port)$/i;
 const configurationFiles: Readonly<Record<string, string>> = {
   'conf/zoo.cfg': 'ZooCfg',
@@ -32,13 +32,13 @@ const configurationFiles: Readonly<Record<string, string>> = {
 
 export class RepairCapture {
   readonly steps: Step[] = [];
-  /** Saves the files that the steps write back. */
+  /** The steps that read the original configuration files before the fault is injected. */
   readonly preparation: Step[] = [];
   /** The same commands, with the members of this failure. */
   readonly commands: { readonly command: string; readonly input: Input }[] = [];
   readonly notCaptured: DisplayText[] = [];
   expectedLoss: Step | undefined;
-  /** The author's single writes, which the reference replaces with a restore or with one file. */
+  /** The number of the author's writes that the reference solution replaces with a restore or a file write. */
   writesByHand = 0;
   needsBackup = false;
   readonly #record: FailureRecord;
@@ -109,7 +109,10 @@ export class RepairCapture {
     return true;
   }
 
-  /** An edit that means nothing on another ensemble is known only if it corrects an injected mistake. */
+  /**
+   * Replaces an ensemble-specific edit with a step that restores the original file. Returns false if the member had no
+   * `misconfigure` fault, because the purpose of the edit is then unknown.
+   */
   #addOriginal(member: number, path: string): boolean {
     const isMisconfigured = this.#record.faults.some(
       ({ request, members }) => request.fault.kind === 'misconfigure' && members.includes(member),

@@ -32,7 +32,10 @@ export interface FailureRecord {
   readonly olderTree: string | null;
 }
 
-/** An injection that has failed stays in the list of faults, but has no event. The oldest events may have been dropped. */
+/**
+ * Whether the injection failed. Such a fault is listed, but has no `faultInjected` event. Returns false if the events of
+ * that time are no longer retained.
+ */
 export function wasRefused({ id, injectedAtMs }: FaultRecord, events: readonly EnsembleEvent[]): boolean {
   return (
     events.some(({ atMs }) => atMs <= injectedAtMs) &&

@@ -129,7 +129,10 @@ export function withId(text: string, id: string): string {
   return document.toString({ lineWidth: 0 });
 }
 
-/** A ZooKeeper server writes a snapshot when it starts, but a new embedded member has none that a fault could damage. */
+/**
+ * Whether the preparation must take a snapshot for a fault that damages one. A new Raft or Paxos member has no snapshot,
+ * whereas a ZooKeeper server writes one at startup.
+ */
 const needsSnapshot = ({ engine, faults }: FailureRecord): boolean =>
   engine !== 'zookeeper' &&
   faults.some(

@@ -16,7 +16,7 @@ import { rootOfExport } from '#drills/drill-tree.ts';
 
 const attemptsMax = 4;
 
-/** A busy machine can end a connection during an import. A repeated import gives the same tree. */
+/** Retries an import after a connection error, which can occur on an overloaded machine. Imports are idempotent. */
 export async function repeatAfterConnectionLoss(
   work: () => Outcome<unknown>,
   untilHealthy: () => Promise<void>,

@@ -40,7 +40,7 @@ interface Seen {
 export interface Selection extends CopiesSelection {
   /** The caller reads only these znodes and their children. The tree may then lack others, and its plan cannot be applied. */
   readonly only?: readonly string[] | undefined;
-  /** The result is for other servers, or the caller knows that clients may have seen another history. */
+  /** Closes all sessions. Set it if the result is for other servers, or if clients may have seen another history. */
   readonly closesSessions?: boolean | undefined;
 }
 

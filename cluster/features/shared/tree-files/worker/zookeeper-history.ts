@@ -90,7 +90,10 @@ export class ZooKeeperHistory {
   }
 }
 
-/** A server that receives another tree at the start of an epoch saves a snapshot of it. This one has kept its own. */
+/**
+ * Whether the server's log continues from an earlier snapshot into this epoch. A server that was synchronized by a
+ * snapshot at the start of the epoch has a file with that zxid, and its earlier files may belong to another history.
+ */
 function hasLoggedAcross({ data, logs }: ServerDirectories, epochStart: number): boolean {
   const snapshots = listDataFiles(data, 'snapshot').map(({ zxid }) => zxid);
   return (

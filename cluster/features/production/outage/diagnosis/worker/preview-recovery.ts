@@ -64,7 +64,10 @@ function historiesToKeep(comparison: Comparison, facts: ProtocolFacts) {
   return comparison.view.histories.filter(({ id }) => letters.includes(id));
 }
 
-/** A client that has seen another history would assume that it still has its ephemeral znodes of that history. */
+/**
+ * Whether the plan keeps the sessions although another history may have been committed. A client could then assume
+ * that it owns an ephemeral znode which the recovered tree lacks.
+ */
 function keepsSessionsOfOtherHistory(comparison: Comparison, facts: ProtocolFacts): boolean {
   const { plan } = comparison.view;
   return (
