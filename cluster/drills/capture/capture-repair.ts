@@ -24,7 +24,7 @@ const destroysFiles = ['deleteFiles', 'flipBits', 'tornWrite', 'ignoreFsync'];
 /** The bookkeeping of backups is no part of a repair. */
 const ignored = /^(?:backup\.(?:schedule|import|delete|verify)|tree\.(?:giveUp|limitRate))$/;
 /** Matches the properties whose values are ports or paths, which differ between ensembles. */
-const ownSetting = /^server\.|(?:dir|port)$/i;
+const ownSetting = /^server\.|(?:dir|port|file|path|location)$/i;
 const configurationFiles: Readonly<Record<string, string>> = {
   'conf/zoo.cfg': 'ZooCfg',
   'conf/java.env': 'JavaEnv',

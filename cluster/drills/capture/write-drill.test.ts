@@ -94,7 +94,7 @@ it('knows a refused fault by its missing event, unless the events of that time w
   expect(wasRefused(record, [injection('f3', 60)])).toBe(false);
 });
 
-describe('an edit of a server that names its ports', () => {
+describe('an edit of a server that names its ports or paths', () => {
   const set = (atMs: number, name: string, value: string) =>
     commandAt(atMs, 'serverFile.set', { member: 3, file: 'zoo.cfg', name, value });
   const commands = [
@@ -115,9 +115,14 @@ describe('an edit of a server that names its ports', () => {
     expect([drill.operators.extraActions, notCaptured]).toEqual([1, []]);
   });
 
-  it('is not captured if no fault has changed that file', () => {
-    const { text, notCaptured } = save({ engine: 'zookeeper', commands });
-    expect(text).not.toContain('127.0.0.1');
+  it.each([
+    ['server.1', '127.0.0.1:26484:29812'],
+    ['dataLogDir', '/srv/members/3/log'],
+    ['dynamicConfigFile', '/srv/members/3/conf/zoo.cfg.dynamic'],
+    ['ssl.keyStore.location', '/srv/members/3/conf/keys.p12'],
+  ])('is not captured for %s if the server was not misconfigured', (name, value) => {
+    const { text, notCaptured } = save({ engine: 'zookeeper', commands: [set(9_000, name, value)] });
+    expect(text).not.toContain(value);
     expect(notCaptured).toContainEqual(expect.stringContaining('serverFile.set'));
   });
 });
