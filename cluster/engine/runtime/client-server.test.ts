@@ -93,6 +93,25 @@ async function roundTrip(): Promise<void> {
 }
 
 describe('serveClients', () => {
+  it('runs the timers between the chunks of a client whose input is slow to process', async () => {
+    const input = new Uint8Array(512 * 1024);
+    const bytesByTick: number[] = [0];
+    const timer = setInterval(() => bytesByTick.push(0), 1);
+    scope.add(() => clearInterval(timer));
+    let total = 0;
+    const received = ({ length }: Uint8Array) => {
+      total += length;
+      bytesByTick.push((bytesByTick.pop() ?? 0) + length);
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 15);
+    };
+    const accept = () => ({ received, drained: () => undefined, closed: () => undefined });
+    const { port, stop } = await serveClients({ ...baseOptions, port: 0, accept });
+    scope.add(stop);
+    (await connectClient(port)).socket.write(input);
+    await until('the input arrives', () => total === input.length);
+    expect(Math.max(...bytesByTick)).toBeLessThanOrEqual(128 * 1024);
+  });
+
   it.each([
     ['127.0.0.1', '127.0.0.1'],
     ['::1', '::1'],

@@ -12,6 +12,8 @@ import { TurnQueue } from './turn-queue.ts';
 import { TurnWriter } from './turn-writer.ts';
 
 const flushTimeoutMs = 1_000;
+/** Input that takes this long to process ends the connection's share of the current turn of the event loop. */
+const inputMsMax = 10;
 const tlsHandshakeTimeoutMs = 10_000;
 /** Attempts to find an ephemeral port that is also free on ::1. */
 const freePortAttemptsMax = 10;
@@ -137,6 +139,7 @@ function attach(
 ): void {
   const writer = new TurnWriter(socket, turns.add);
   let open = true;
+  let isPaused = false;
   const link: ClientLink = {
     remoteAddress: addressOf(socket),
     certificateSubject,
@@ -147,8 +150,14 @@ function attach(
     send: (bytes) => {
       if (open) writer.write(bytes);
     },
-    pauseReading: () => socket.pause(),
-    resumeReading: () => socket.resume(),
+    pauseReading: () => {
+      isPaused = true;
+      socket.pause();
+    },
+    resumeReading: () => {
+      isPaused = false;
+      socket.resume();
+    },
     close: () => {
       if (!open) return;
       open = false;
@@ -158,7 +167,13 @@ function attach(
   };
   const handler = accept(link);
   socket.on('data', (bytes) => {
-    if (open) handler.received(bytes);
+    if (!open) return;
+    const startedMs = performance.now();
+    handler.received(bytes);
+    if (!open || performance.now() - startedMs < inputMsMax) return;
+    // Node reads up to 2 MiB from a socket in one turn, during which no heartbeat or session renewal is processed.
+    socket.pause();
+    setImmediate(() => isPaused || socket.resume());
   });
   socket.on('drain', () => handler.drained());
   socket.on('close', (hadError) => handler.closed(hadError || socket.readableEnded));
