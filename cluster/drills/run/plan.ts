@@ -99,6 +99,8 @@ export interface RunPlan {
 
 /** Long enough for the consequences of a mistake to appear. */
 const wrongScriptGraceMs = 10_000;
+/** Allows for a slow machine in a drill with a short target time. */
+const referenceGraceMsMin = 3 * 60_000;
 
 /** Neither the timing nor the time limit may identify a surprise drill. */
 const surpriseDelayMs = { min: 0, max: 20_000 };
@@ -146,8 +148,14 @@ export function planRun(requested: RunRequest): Result<RunPlan, DisplayText> {
         submitsDiagnosis(operator === 'reference' ? drill.operators.reference : script.value)),
     holdMs: request.holdMs ?? durationMs(drill.hold),
     limitMs: limitMsOf(request),
-    graceMs: operator.startsWith('wrong') ? wrongScriptGraceMs : null,
+    graceMs: graceMsOf(request),
   });
+}
+
+/** A reference solution has failed if the ensemble has not recovered within the target time after its last step. */
+function graceMsOf({ operator, drill }: RunRequest): number | null {
+  if (operator.startsWith('wrong')) return wrongScriptGraceMs;
+  return operator === 'reference' ? Math.max(durationMs(drill.par.recover), referenceGraceMsMin) : null;
 }
 
 /** Null for a drill without a variation, and for one whose preparation holds the elections. */

@@ -95,6 +95,17 @@ describe('a drill run', () => {
     });
   });
 
+  it('fails an ineffective reference solution long before the limit', () => {
+    const harness = new RunHarness({ limit: '15min' });
+    harness.observe('healthy', 4_000);
+    harness.observe('degraded', 170_000);
+    expect(harness.run.phase).toBe('running');
+    harness.observe('degraded', 20_000);
+    expect(harness.run.ending).toMatchObject({
+      why: { en: 'The actions taken did not recover the ensemble.' },
+    });
+  });
+
   it('reports which script step timed out', () => {
     const harness = new RunHarness();
     harness.observe('healthy', 20_000);
