@@ -1,4 +1,5 @@
 /** The workload client process. It is controlled over IPC and exits when the supervisor disconnects. */
+import type { OtherWrite } from '#api/workload/workload.ts';
 import { unreachable } from '#base/assert.ts';
 import { connectParent, type Parent } from '#engine/member/protocol/parent.ts';
 import { type Load, runLoad } from '#features/practice/faults/worker/loads/load.ts';
@@ -21,6 +22,7 @@ class WorkloadProgram {
   readonly #parent: Parent<ClientsMessage>;
   #workload: Workload | null = null;
   #load: Load | null = null;
+  #onOtherWrites: ((writes: readonly OtherWrite[]) => void) | null = null;
 
   constructor() {
     const parent = connectParent<ClientsCommand, ClientsMessage>({
@@ -66,6 +68,9 @@ class WorkloadProgram {
       case 'judge':
         void this.#verify(message);
         break;
+      case 'otherWrites':
+        this.#onOtherWrites?.(message.writes);
+        break;
       case 'end':
         void this.#stop();
         break;
@@ -100,7 +105,12 @@ class WorkloadProgram {
 
   async #verify({ members, ...cuts }: MessageOf<'judge'>): Promise<void> {
     if (this.#workload === null) return;
-    const verdict = await this.#workload.stopAndCheck(members, cuts);
+    const readOtherWrites = (root: string) =>
+      new Promise<readonly OtherWrite[]>((resolve) => {
+        this.#onOtherWrites = resolve;
+        void this.#parent.send({ kind: 'treesRead', root });
+      });
+    const verdict = await this.#workload.stopAndCheck(members, { ...cuts, readOtherWrites });
     this.#workload = null;
     await this.#parent.send({ kind: 'verdict', verdict });
   }

@@ -2,7 +2,7 @@
 
 import { execFile } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { textIn } from '#api/drills/drills.ts';
 import type { DrillTest, SavedDrill } from '#api/drills/saved-drills.ts';
@@ -10,7 +10,7 @@ import type { EngineName } from '#api/engine/engines.ts';
 import { restoreRequest } from '#api/recovery/backups.ts';
 import { workloadRequest } from '#api/workload/workload.ts';
 import { createSeededRandom, type SeededRandom } from '#base/seeded-random.ts';
-import { createZkClient } from '#client/client.ts';
+import { createZkClient, type ZkClient } from '#client/client.ts';
 import { type ConsoleClient, connectConsole } from '#control/console-server/console-client.ts';
 import { readInstances } from '#control/console-server/instance-file.ts';
 import { breakEnsemble } from './break-ensemble.ts';
@@ -214,7 +214,32 @@ async function giveUp(client: ConsoleClient, isOver: () => boolean): Promise<voi
   await client.command('drill.finish', {});
 }
 
-/** Another program changes the drill's own znodes, also in a deleted subtree. Returns its writes after the fault. */
+/** Overwrites and deletes a znode in each folder of the workload. Returns the number of these writes. */
+async function disturbWorkload(writer: ZkClient): Promise<number> {
+  const childrenOf = async (path: string) => {
+    const listed = await writer.getChildren(path);
+    return listed.ok ? listed.value.map((name) => posix.join(path, name)) : [];
+  };
+  const roots = (await childrenOf('/')).filter((path) => /^\/shop(-\d+)?$/.test(path));
+  const folders = (await Promise.all(roots.map(childrenOf))).flat();
+  const results = await Promise.all(
+    folders.map(async (folder) => {
+      const paths = await childrenOf(folder);
+      const [changed, deleted] = [paths.at(0), paths.at(-1)];
+      if (changed === undefined || deleted === undefined) return [];
+      return [
+        await writer.setData({ path: changed, data: Buffer.from('foreign') }),
+        await writer.delete({ path: deleted }),
+      ];
+    }),
+  );
+  return results.flat().filter(({ ok }) => ok).length;
+}
+
+/**
+ * Another program changes the drill's own znodes, also in a deleted subtree, and those of the workload. Returns how often
+ * it did both after the fault.
+ */
 async function keepWriting(client: ConsoleClient, isOver: () => boolean): Promise<number> {
   let written = 0;
   while (!isOver()) {
@@ -230,7 +255,7 @@ async function keepWriting(client: ConsoleClient, isOver: () => boolean): Promis
         ? writer.create({ path: '/witness/busy', data })
         : writer.delete({ path: '/witness/busy' }));
       isServed = result?.ok === true;
-      if (isServed && isAfterFault) written += 1;
+      if (isServed && round % 10 === 0 && (await disturbWorkload(writer)) > 0 && isAfterFault) written += 1;
       await sleep(isServed ? 50 : 300);
     }
     await writer.close();

@@ -91,6 +91,10 @@ const lostWrite = z.object({
   acknowledgedAtMs: z.number(),
 });
 
+/** A znode that a client other than the workload has created, changed or deleted. The session is decimal. */
+export const otherWrite = z.object({ path: z.string(), session: z.string() });
+export type OtherWrite = z.infer<typeof otherWrite>;
+
 /** Limits the list only; `lostCount` includes all losses. */
 export const lostWritesListedMax = 1_000;
 
@@ -113,8 +117,10 @@ export const workloadVerdict = z.object({
   lostByCut: z.number(),
   /** The time between the acknowledgements of the last surviving write and the last lost write. */
   lostSpanMs: z.number(),
-  /** Acknowledged writes that were not checked, because no member was readable or the history was full. */
+  /** Acknowledged writes that were not checked: no member was readable, the history was full, or see `changedByOthers`. */
   unjudged: z.number(),
+  /** In a drill, the number of the workload's znodes that a bystander has written, and the first. They are not checked. */
+  changedByOthers: otherWrite.extend({ count: z.number() }).optional(),
   /** Writes with an unknown outcome that were applied, which is allowed. */
   resurrected: z.number(),
   /** Values that exist but were never written. */

@@ -37,3 +37,13 @@ it('tells who has written a subtree last', () => {
   );
   expect(after('a').hasWrittenLast('/ap')).toBe(false);
 });
+
+it.each([
+  ['a b player', ['a']],
+  ['player b', ['b']],
+  ['player', []],
+  ['fault a a', []],
+])('after the writes of "%s", lists the znode with the sessions %j', (writers, sessions) => {
+  expect(after(writers).within('/app')).toEqual(sessions.map((session) => ({ path: '/app/x', session })));
+  expect(after(writers).within('/ap')).toEqual([]);
+});

@@ -2,6 +2,7 @@
  * Decides which differences in the tree are the work of clients other than the player. A write that follows the
  * fault's own is a repair with another tool, so its result is still judged.
  */
+import type { OtherWrite } from '#api/workload/workload.ts';
 import { isWithin } from '#base/path.ts';
 
 export interface Write {
@@ -24,6 +25,8 @@ const pathsMax = 500_000;
 
 export class OtherWrites {
   readonly #paths = new Map<string, PathState>();
+  /** By path, the first session of another client that has written it, other than for a repair. */
+  readonly #firstSessions = new Map<string, string>();
   #count = 0;
 
   /** Takes the writes in the order of the log. */
@@ -36,6 +39,15 @@ export class OtherWrites {
       !wasInUse &&
       (before?.last === 'fault' || (before?.last === 'repairer' && before.session === session));
     this.#paths.set(path, { last: isRepair ? 'repairer' : by, session, wasInUse, order: ++this.#count });
+    if (by === 'other' && !isRepair && session !== null && !this.#firstSessions.has(path))
+      this.#firstSessions.set(path, session);
+  }
+
+  /** The znodes of a subtree that another client has written at any time, other than for a repair. */
+  within(root: string): readonly OtherWrite[] {
+    return [...this.#firstSessions].flatMap(([path, session]) =>
+      isWithin(path, root) ? { path, session } : [],
+    );
   }
 
   /** Whether another client accounts for the state of a znode. One that the fault has deleted must still come back. */

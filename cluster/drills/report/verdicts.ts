@@ -2,6 +2,7 @@
 
 import type { DrillReport, EndState } from '#api/drills/drill-report.ts';
 import { type LocalText, textIn } from '#api/drills/drills.ts';
+import { hexId } from '#base/ids.ts';
 import { reportMessages } from '#i18n/messages/report.en.ts';
 import { localTextOn } from '../localize.ts';
 import { consistencyOf, divergenceOf } from '../scoring/consistency.ts';
@@ -67,12 +68,13 @@ function judgeData(report: DrillReport): Verdict {
     return { answer: 'unknown', reasons: [localTextOn(report.engine, unknownLossReason(verdict))] };
   if (application?.lostCount === null)
     return { answer: 'unknown', reasons: [localTextOn(report.engine, application.summary)] };
-  if (loss.lost > 0)
-    return {
-      answer: 'accepted',
-      reasons: [localTextOn(report.engine, reportMessages.acceptedLoss({ count: loss.lost }))],
-    };
-  return { answer: endState?.isTreeCompared === false ? 'unknown' : 'yes', reasons: [] };
+  const shared = verdict?.changedByOthers;
+  const remarks = [
+    ...(loss.lost > 0 ? [reportMessages.acceptedLoss({ count: loss.lost })] : []),
+    ...(shared ? [reportMessages.changedByOthers({ ...shared, session: hexId(shared.session) })] : []),
+  ].map((text) => localTextOn(report.engine, text));
+  const isChecked = shared === undefined && endState?.isTreeCompared !== false;
+  return { answer: loss.lost > 0 ? 'accepted' : isChecked ? 'yes' : 'unknown', reasons: remarks };
 }
 
 function judgeRestart(report: DrillReport): Verdict {

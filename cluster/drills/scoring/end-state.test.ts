@@ -10,6 +10,7 @@ import { longestPhase } from '../report/recovery-phases.ts';
 import { takeawaysOf } from '../report/takeaways.ts';
 import { verdictsOf } from '../report/verdicts.ts';
 import {
+  cleanVerdict,
   endStateWith,
   injectedAtMs,
   recordWith,
@@ -48,6 +49,11 @@ it.each<[string, Partial<RunRecord>, string]>([
     'yes,unknown,unknown',
   ],
   ['check of the history', { verdict: null }, 'yes,unknown,yes'],
+  [
+    'check of the znodes that a bystander has written',
+    { verdict: { ...cleanVerdict, changedByOthers: { count: 2, path: '/shop/a', session: '9' } } },
+    'yes,unknown,yes',
+  ],
   ['comparison of the digests', { digests: 'unknown' }, 'yes,yes,yes'],
 ])("deducts nothing if Muster's own %s fails, and claims no result for it", (_title, changes, answers) => {
   const report = evaluateRun(recordWith(changes));

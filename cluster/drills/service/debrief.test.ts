@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import type { WorkloadVerdict } from '#api/workload/workload.ts';
 import { ok } from '#base/result.ts';
 import { cleanVerdict, ensembleWith, observationWith, sampleDrill } from '#drills/testing/sample.ts';
+import type { StopOptions } from '#features/shared/workload/worker/workload.ts';
 import { type DebriefOptions, debrief } from './debrief.ts';
 
 /** Runs the debrief of a recovered drill with the given workload verdict. */
@@ -14,10 +15,23 @@ function debriefWith(verdict: WorkloadVerdict, calls: string[] = [], signal = ne
     drill: sampleDrill,
     ending: { kind: 'recovered' },
     observation: observationWith(),
-    supervisor: { view: ensembleWith },
+    supervisor: {
+      view: ensembleWith,
+      workload: {
+        stop: async (_: unknown, { readOtherWrites }: StopOptions) => {
+          calls.push('workload.stop');
+          calls.push(...((await readOtherWrites?.('/shop')) ?? []).map(({ path }) => path));
+          return ok(verdict);
+        },
+      },
+    },
+    clients: {
+      catchUp: unharmed('catchUp'),
+      writes: { within: (root: string) => [{ path: `${root}/shared`, session: '9' }] },
+    },
     send: async (command: string) => {
       calls.push(command);
-      return ok(command === 'workload.stop' ? verdict : []);
+      return ok([]);
     },
     endStateCheck: {
       checkTree: unharmed('tree'),
@@ -53,6 +67,8 @@ it('keeps the clients and their znodes until the restart test has ended', async 
     'restart',
     'survivesRestart',
     'workload.stop',
+    'catchUp',
+    '/shop/shared',
     'fault.heal',
   ]);
 });

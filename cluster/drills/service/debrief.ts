@@ -167,14 +167,16 @@ async function settledDigests({
 }
 
 async function stopAndVerifyWorkload(options: DebriefOptions): Promise<WorkloadVerdict | null> {
-  const { send, observation, sleeps } = options;
+  const { supervisor, clients, observation, sleeps } = options;
   // The clients' history is in wall time.
   const permittedLosses = permittedCuts(observation, options).map((cut) => ({
     ...cut,
     fromMs: toWallTime(cut.fromMs, sleeps),
     toMs: toWallTime(cut.toMs, sleeps),
   }));
-  const verdict = await send('workload.stop', { permittedLosses });
+  const verdict = await supervisor.workload.stop(permittedLosses, {
+    readOtherWrites: (root) => clients.catchUp().then(() => clients.writes.within(root)),
+  });
   // The report states that the history is missing.
   if (!verdict.ok) return null;
   const lost = verdict.value.lost.map((write) => ({

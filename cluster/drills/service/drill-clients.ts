@@ -21,6 +21,7 @@ export class DrillClients {
   readonly #owners = new Map<string, Owner | null>();
   readonly #unidentified = new Set<string>();
   readonly #loads = new Set<string>();
+  readonly #workload = new Set<string>();
   #after = '0';
   #reading: Promise<unknown> = Promise.resolve();
   /** In wall time. */
@@ -32,6 +33,7 @@ export class DrillClients {
     this.close = supervisor.onTraffic(({ connections }) => {
       for (const { session, role } of connections) {
         if (role === 'load') this.#loads.add(session);
+        if (role === 'workload') this.#workload.add(session);
         if (role !== 'application' || this.#owners.has(session)) continue;
         this.#owners.set(session, null);
         this.#unidentified.add(session);
@@ -41,7 +43,7 @@ export class DrillClients {
     });
   }
 
-  /** The writes of Muster's own sessions between these two times are the fault. */
+  /** The writes of Muster's own sessions between these two times are the fault, except for those of the workload. */
   markInjection(limit: 'start' | 'end'): void {
     this.#injection[limit] = Date.now();
   }
@@ -83,7 +85,8 @@ export class DrillClients {
   #writerOf({ session, atMs }: TreeChange): Write['by'] {
     if (session === null || this.isOther(session)) return 'other';
     const { start, end } = this.#injection;
-    const isInjected = atMs >= start && atMs <= end && !this.#owners.has(session);
+    const isInjected =
+      atMs >= start && atMs <= end && !this.#owners.has(session) && !this.#workload.has(session);
     return isInjected || this.#loads.has(session) ? 'fault' : 'player';
   }
 

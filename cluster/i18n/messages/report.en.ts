@@ -294,6 +294,11 @@ export const reportMessages = defineMessages('report', {
   timeAgainstBest: 'The success conditions were met after {duration}. Your best time is {best}.',
   newBestTime:
     'The success conditions were met after {duration}, which is your best time. The previous best was {best}.',
+  changedByOthers: {
+    one: 'A client outside the drill’s shells (session {session}) changed or deleted {path}, so the workload’s writes to it were not checked.',
+    other:
+      'Clients outside the drill’s shells changed or deleted {count} of the workload’s znodes, such as {path} (session {session}), so the writes to them were not checked.',
+  },
   acceptedLoss: {
     one: '{count} write was lost, which this drill accepts.',
     other: '{count} writes were lost, which this drill accepts.',

@@ -251,6 +251,8 @@ export const report: Translation<typeof reportMessages> = {
   recoveryTime: '达到成功条件用时 {duration}。',
   timeAgainstBest: '达到成功条件用时 {duration}。您的最佳用时为 {best}。',
   newBestTime: '达到成功条件用时 {duration}，是您的最佳用时。此前的最佳用时为 {best}。',
+  changedByOthers:
+    '演练终端之外的客户端更改或删除了工作负载的 {count} 个 znode，例如 {path}（会话 {session}），因此未检查对它们的写入。',
   acceptedLoss: '丢失了 {count} 次写入，本演练允许这一损失。',
   machineSlow: '本次演练期间本机速度过慢，因此用时和停机时间均不扣分。',
   guidedUntimed: '引导模式的演练不对用时计分。',

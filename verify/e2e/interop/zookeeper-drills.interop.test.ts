@@ -174,9 +174,11 @@ describe.skipIf(isZooKeeperMissing)('drills on Apache ZooKeeper', { timeout }, (
     await home.json('drill', 'diagnose', String(victim), 'corruptLog');
     await shell(victim, 'cp -r data/version-2 saved && rm data/version-2/* && zkServer.sh start');
     const { report, stdout } = await finished();
-    expect(stdout).toContain(isInShell ? 'you chose to delete /cloud/config' : 'a client outside the drill');
+    expect(stdout).toContain(isInShell ? 'you chose to delete /cloud/config' : 'outside the drill’s shells');
     expect(report.actions.some(({ unsafe }) => unsafe.length > 0)).toBe(isInShell);
-    expect(report.loss?.excess).toBeGreaterThan(0);
+    expect([report.result, report.loss?.excess === 0]).toEqual(
+      isInShell ? ['failed', false] : ['passed', true],
+    );
   });
 
   it('passes Z09 when the server with data is started first', { tags: ['exhaustive'] }, async () => {

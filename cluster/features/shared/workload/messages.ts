@@ -1,13 +1,14 @@
 /**
  * IPC messages between the supervisor and a client process (`bin/workload.ts`).
  *
- *   workload:      begin → begun, second…;  judge → verdict;  end
+ *   workload:      begin → begun, second…;  judge → treesRead;  otherWrites → verdict;  end
  *   fault F25:     beginLoad → begun, sessions…;  end
  */
 import { z } from 'zod';
 import { displayText } from '#api/display-text.ts';
 import { loadFault } from '#api/faults/kinds/load.ts';
 import {
+  otherWrite,
   permittedRollback,
   workloadRequest,
   workloadSecond,
@@ -78,6 +79,8 @@ const clientsCommand = z.discriminatedUnion('kind', [
     /** The connection is read-only, so nothing may be deleted. */
     keepsZnodes: z.boolean(),
   }),
+  /** Lets the check begin. It comes after the members have been read, because other clients may write until then. */
+  z.object({ kind: z.literal('otherWrites'), writes: z.array(otherWrite) }),
   z.object({ kind: z.literal('end') }),
 ]);
 export type ClientsCommand = z.infer<typeof clientsCommand>;
@@ -93,6 +96,7 @@ const clientsMessage = z.discriminatedUnion('kind', [
     totals: workloadView.shape.totals,
     requests: requestCounts,
   }),
+  z.object({ kind: z.literal('treesRead'), root: z.string() }),
   z.object({ kind: z.literal('verdict'), verdict: workloadVerdict }),
   /** Sent last, before the process ends. */
   z.object({ kind: z.literal('failed'), problem: displayText }),

@@ -28,6 +28,7 @@ import { clientEvents } from './client-events.ts';
 import { type ClientsHost, type ClientsProcess, clientsFolder, launchClients } from './clients-process.ts';
 import type { ClientsMessage, RequestCounts } from './messages.ts';
 import type { WorkloadTarget } from './target.ts';
+import type { StopOptions } from './worker/workload.ts';
 
 /** Allows for process startup, an election and the first write on a busy machine. */
 const startTimeoutMs = 30_000;
@@ -188,12 +189,22 @@ export class WorkloadService {
   /** Stops and checks the workload. `permitted` is the acceptable data loss; if empty, all recorded rollbacks. */
   async stop(
     permitted: readonly PermittedRollback[] = [],
-    { keepsZnodes = false } = {},
+    { keepsZnodes = false, readOtherWrites }: StopOptions = {},
   ): Promise<Result<WorkloadVerdict, ApiError>> {
     const process = this.#process;
     if (process === null || this.#view.state !== 'running') return fail(workloadErrors.notRunning());
     this.#setView({ ...this.#view, state: 'stopping' });
-    const checked = this.#waitForResponse(checkTimeoutMs + (this.#view.request?.deadlineMs ?? 0));
+    const checked = this.#waitForResponse(checkTimeoutMs + (this.#view.request?.deadlineMs ?? 0)).then(
+      async (read) => {
+        if (!read.ok || read.value.kind !== 'treesRead') return read;
+        const verdict = this.#waitForResponse(checkTimeoutMs);
+        process.send({
+          kind: 'otherWrites',
+          writes: [...((await readOtherWrites?.(read.value.root)) ?? [])],
+        });
+        return verdict;
+      },
+    );
     const rollbacks = this.#rollbacks;
     process.send({
       kind: 'judge',
@@ -266,6 +277,7 @@ export class WorkloadService {
         break;
       }
       case 'begun':
+      case 'treesRead':
       case 'verdict':
       case 'failed':
         this.#onResponse?.(ok(message));

@@ -94,6 +94,48 @@ describe('checkWorkload', () => {
     expect(check(history, { trees, unrecorded: 7 })).toMatchObject({ lostCount: 0, unjudged: 7 });
   });
 
+  it('leaves out the znodes that another client has written, and checks all others', () => {
+    const history = new ScriptedHistory()
+      .create('/q/item-', 'q1')
+      .create('/a', 'a1')
+      .read('/a', 'foreign')
+      .create('/b', 'b1');
+    const otherWrites = ['/note', '/q/item-0000000007', '/a'].map((path) => ({ path, session: '9' }));
+    const treesWith = (znodes: Record<string, string>) =>
+      ['early', 'late'].map((member) => ({ member, znodes: finalState({ '/a': member, ...znodes }) }));
+    const trees = treesWith({ '/b': 'b1' });
+    expect(check(history, { trees })).toMatchObject({
+      lostCount: 2,
+      linearizability: { verdict: 'illegal' },
+    });
+    expect(check(history, { trees, otherWrites })).toMatchObject({
+      lostCount: 0,
+      phantom: 0,
+      broken: [],
+      linearizability: { verdict: 'ok' },
+      unjudged: 2,
+      changedByOthers: { count: 2, path: '/q/item-0000000007', session: '9' },
+    });
+    expect(check(history, { trees: treesWith({}), otherWrites }).lost).toMatchObject([{ path: '/b' }]);
+    expect(check(history, { trees, otherWrites: otherWrites.slice(0, 1) }).changedByOthers).toBeUndefined();
+  });
+
+  it('checks no total or fencing token that another client can have changed', () => {
+    const observations = [
+      { f: 'audited', folder: '/accounts', sum: 1, due: 2 },
+      { f: 'fenced', key: '/lock', token: 2, zxid: 1 },
+      { f: 'fenced', key: '/lock', token: 1, zxid: 2 },
+    ] as const;
+    const place = { type: 'note', process: 'client', calledAt: 0, at: 0, timeMs: 0 } as const;
+    const history = { events: [], notes: observations.map((observed) => ({ ...place, observed })) };
+    const brokenWith = (...paths: string[]) =>
+      check(new ScriptedHistory(), { history, otherWrites: paths.map((path) => ({ path, session: '9' })) })
+        .broken.length;
+    expect([brokenWith('/other'), brokenWith('/lock'), brokenWith('/lock', '/accounts/a')]).toEqual([
+      2, 1, 0,
+    ]);
+  });
+
   it('distinguishes unavoidable from avoidable loss', () => {
     const history = new ScriptedHistory().create('/a', 'a1').create('/b', 'b1').create('/c', 'c1');
     const trees = [{ member: 'member 1', znodes: finalState({ '/a': 'a1' }) }];

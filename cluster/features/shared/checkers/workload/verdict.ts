@@ -1,5 +1,10 @@
 /** Runs all workload checkers on the recorded history and the members' final state. */
-import { lostWritesListedMax, type WorkloadVerdict, type WorkloadView } from '#api/workload/workload.ts';
+import {
+  lostWritesListedMax,
+  type OtherWrite,
+  type WorkloadVerdict,
+  type WorkloadView,
+} from '#api/workload/workload.ts';
 import { assert } from '#base/assert.ts';
 import type { DisplayText } from '#i18n/message.ts';
 import { checkMessages } from '#i18n/messages/check.en.ts';
@@ -14,6 +19,7 @@ import { checkFencingTokens } from './fencing-tokens.ts';
 import type { WorkloadHistory } from './records.ts';
 import { discardsWrite, inferRollback, type Rollback, truncateAtRollbacks } from './rollbacks.ts';
 import { checkSessions } from './sessions.ts';
+import { SharedZnodes } from './shared-znodes.ts';
 import { checkWatches } from './watches.ts';
 import { type Write, writesByPath } from './writes.ts';
 
@@ -34,18 +40,19 @@ export interface WorkloadEvidence {
   readonly forgotten: readonly Rollback[];
   /** Rollbacks whose data loss is acceptable, whether or not they occurred. */
   readonly permitted: readonly Rollback[];
+  /** The znodes of these writes are left out of the checks. */
+  readonly otherWrites?: readonly OtherWrite[];
 }
 
 const violationsListedMax = 100;
 
 /** `budgetMs` limits the linearizability check. */
 export function checkWorkload(
-  { history, totals, trees, unread, unrecorded, forgotten, permitted }: WorkloadEvidence,
+  evidence: WorkloadEvidence,
   { monotonicMs, budgetMs }: { readonly monotonicMs: () => number; readonly budgetMs: number },
 ): WorkloadVerdict {
-  const paired = pairOperations(history.events);
-  assert(paired.ok, 'malformed workload history');
-  const { operations } = paired.value;
+  const { totals, unread, unrecorded, forgotten, permitted } = evidence;
+  const { history, operations, trees, changedByOthers, skipped } = withoutSharedZnodes(evidence);
   const groups = groupEqualTrees(trees);
   const quorum = groups.find(({ members }) => members.length * 2 > trees.length);
   const found = groups.length === 0 ? [{ znodes: null, members: ['none'] }] : groups;
@@ -94,7 +101,8 @@ export function checkWorkload(
     lostCount: durability.lost.length,
     lostByCut: durability.lost.filter(mayBeLost).length,
     lostSpanMs: lostSpanMs(durability.lost, [...writes.values()].flat()),
-    unjudged: trees.length === 0 ? totals.acknowledged - durability.lost.length : unrecorded,
+    unjudged: trees.length === 0 ? totals.acknowledged - durability.lost.length : unrecorded + skipped,
+    ...(changedByOthers && { changedByOthers }),
     resurrected: durability.resurrected,
     phantom: durability.phantom,
     foreignZnodes: durability.foreignZnodes,
@@ -107,6 +115,31 @@ export function checkWorkload(
     ...(diverged.length > 0 && { diverged: diverged.toSorted() }),
     read: trees.length,
     unread: [...unread],
+  };
+}
+
+/** The operations keep their positions in the whole history, to which the notes refer. */
+function withoutSharedZnodes({ history, trees, otherWrites = [] }: WorkloadEvidence) {
+  const paired = pairOperations(history.events);
+  assert(paired.ok, 'malformed workload history');
+  const all = paired.value.operations;
+  const shared = new SharedZnodes(otherWrites);
+  const skipped = writesByPath(
+    all.filter(({ key }) => shared.has(key)),
+    [],
+  );
+  return {
+    history: {
+      events: history.events.filter(({ key }) => !shared.has(key)),
+      notes: history.notes.filter((note) => !shared.affects(note)),
+    },
+    operations: all.filter(({ key }) => !shared.has(key)),
+    trees: trees.map(({ member, znodes }) => ({
+      member,
+      znodes: znodes.filter(({ path }) => !shared.has(path)),
+    })),
+    changedByOthers: shared.summarize(all),
+    skipped: [...skipped.values()].flat().filter(({ outcome }) => outcome === 'ok').length,
   };
 }
 

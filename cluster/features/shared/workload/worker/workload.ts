@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { LeftoverReason } from '#api/remote/game-day.ts';
 import type {
+  OtherWrite,
   PermittedRollback,
   WorkloadRequest,
   WorkloadSecond,
@@ -54,6 +55,12 @@ export interface WorkloadOptions {
 export interface Rollbacks {
   readonly forgotten: readonly PermittedRollback[];
   readonly permitted: readonly PermittedRollback[];
+}
+
+export interface StopOptions {
+  readonly keepsZnodes?: boolean;
+  /** Lists the writes of other clients in the workload's subtree. Their znodes are left out of the checks. */
+  readonly readOtherWrites?: (root: string) => Promise<readonly OtherWrite[]>;
 }
 
 interface Resources {
@@ -152,7 +159,7 @@ export class Workload {
   /** Drains the clients and checks the history. Deletes the workload's znodes if no check fails. */
   async stopAndCheck(
     members: readonly ReadableMember[],
-    { forgotten, permitted, keepsZnodes = false }: Rollbacks & { readonly keepsZnodes?: boolean } = {
+    { forgotten, permitted, keepsZnodes = false, readOtherWrites }: Rollbacks & StopOptions = {
       forgotten: [],
       permitted: [],
     },
@@ -181,6 +188,7 @@ export class Workload {
         unrecorded: this.#unrecorded,
         forgotten: forgotten.map(parseRollback),
         permitted: permitted.map(parseRollback),
+        otherWrites: (await readOtherWrites?.(this.#resources.folders.root)) ?? [],
       },
       { monotonicMs: () => performance.now(), budgetMs: checkBudgetMs },
     );
