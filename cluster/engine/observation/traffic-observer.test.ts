@@ -158,6 +158,16 @@ it('reports the first write of an epoch, and the first after a pause, at once wh
   expect([...beforePause, await isPrompt(2)]).toEqual([true, false, true, false, true]);
 });
 
+it('dates the first write of an epoch by its reply, and a later one by its report', async () => {
+  const { clock, exchange, reports } = connect();
+  for (const _write of [1, 2]) {
+    exchange(remove, { kind: 'deleted' });
+    clock.nowMs += 5;
+    await Promise.resolve();
+  }
+  expect(reports.map(({ atMs }) => atMs)).toEqual([1_000, 1_010]);
+});
+
 it.each([
   { after: 'closedByClient', unconfirmed: [null, 1_000], confirmed: [] },
   { after: 'closedAll', unconfirmed: [null], confirmed: [1_000] },

@@ -51,6 +51,8 @@ export class TrafficObserver implements ObserverHost {
   #isScheduled = false;
   /** The epoch of the latest write. Null after a whole period without one. */
   #epoch: number | null = null;
+  /** The time of a write that ends a stop, until it is reported. A proxy forwards the reply before it reports. */
+  #resumedAtMs: number | null = null;
   #hasWritten = false;
   #recordedAtMs = 0;
   #tickedAtMs = 0;
@@ -139,6 +141,7 @@ export class TrafficObserver implements ObserverHost {
     this.#hasWritten = true;
     if (epoch === this.#epoch) return;
     this.#epoch = epoch;
+    this.#resumedAtMs = this.nowMs();
     this.#reportNow();
   }
 
@@ -190,14 +193,16 @@ export class TrafficObserver implements ObserverHost {
   }
 
   #report(record: TrafficReport['record']): TrafficReport {
-    const atMs = this.nowMs();
+    const nowMs = this.nowMs();
+    const atMs = this.#resumedAtMs ?? nowMs;
+    this.#resumedAtMs = null;
     for (const connection of take(this.#deferred, promptChangesMax)) {
       this.#deferred.delete(connection);
       connection.markChanged();
     }
     const connections = [...this.#active].flatMap((connection) => {
       if (!connection.isAwaiting) this.#active.delete(connection);
-      const report = connection.takeReport(atMs);
+      const report = connection.takeReport(nowMs);
       if (report !== null) this.#deferred.delete(connection);
       return report ?? [];
     });
