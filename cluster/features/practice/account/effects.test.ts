@@ -36,6 +36,15 @@ describe('the account of the clients', () => {
     expect(scene.account?.clients.map(({ reconnections }) => reconnections)).toEqual([count]);
   });
 
+  it('counts a reconnection from the same port to the same member', () => {
+    const scene = new Scene().client(1, 2).killLeader().wait(100);
+    scene.client(1, 2, { closedAtMs: scene.nowMs }).wait(700);
+    scene.client(1, 2, { openedAtMs: scene.nowMs });
+    expect(scene.account?.clients).toMatchObject([
+      { reconnections: 1, withoutServiceMs: 700, isWaiting: false },
+    ]);
+  });
+
   it.each([
     { fate: 'given up', reconnections: 1, lastMember: 3 },
     { fate: 'followed by another', reconnections: 2, lastMember: 3 },

@@ -223,7 +223,9 @@ export class SessionHistory {
         this.#options.interrupted({ ...start, session, toMs: current.openedAtMs, move: null });
       return session;
     }
-    const hasMoved = member !== session.member || address !== current.address;
+    // The system can give a new connection the port of an earlier one.
+    const hasMoved =
+      member !== session.member || address !== current.address || openedAtMs > current.openedAtMs;
     if (hasMoved) {
       noteLost(session, current);
       const since = this.waitOf(session) ?? { fromMs: openedAtMs, isUpperBound: false };
