@@ -7,7 +7,7 @@ export const diskExperiment: Translation<typeof diskExperimentMessages> &
   ErrorTranslation<typeof diskExperimentErrors> = {
   preparing: '一家商店正在存储订单，磁盘即将丢失。',
   undecided:
-    '从哪一份数据副本继续。幸存的成员在示例商店存储最新订单之前已经停止。这些订单只存在于丢失的磁盘上，因此每种选择都要放弃一些已确认的写入。',
+    '从哪一份数据副本继续。幸存的成员先停止了，实验客户端随后才写入最新的订单。这些订单只存在于丢失的磁盘上，因此每种选择都要放弃一些已确认的写入。',
   decided: '必须由人选择从哪一份数据副本继续。{loss}这些写入晚于该副本。',
   disksReturned: '无需决定，因为磁盘已经找回。只有磁盘永久丢失时才需要强制恢复。',
 

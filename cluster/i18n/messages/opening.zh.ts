@@ -48,7 +48,7 @@ export const opening: Translation<typeof openingMessages> = {
   catchingUp: '在追赶',
   impaired: '有异常',
   was: '{who}{state}',
-  noMajority: '{total} 个成员中有 {count} 个{state}，已无法形成多数。',
+  noMajority: '当时 {total} 个成员中有 {count} 个{state}，无法形成多数。',
   noMajorityMixed: '{states}，其余成员不足 {total} 个成员的多数。',
   noGroup: '{partition}，没有一组达到多数。',
   noGroupLeft: '{partition}，且{states}，因此没有一组达到多数。',
