@@ -82,6 +82,8 @@ async function author(
       kind === 'pair' ? ['follower', 'leader'] : [random.pick(['follower', 'leader'])],
     );
   const steps = await repair(run, { holdMs: stableMs });
+  // Saving plays the drill on a second ensemble, which needs the CPU time.
+  await send(run, 'workload.stop', { permittedLosses: [] });
   const saved = await muster<SavedDrill & DrillTest>(run, [
     'drill',
     'save',
