@@ -13,6 +13,7 @@ import { createSeededRandom, type SeededRandom } from '#base/seeded-random.ts';
 import { createZkClient, type ZkClient } from '#client/client.ts';
 import { type ConsoleClient, connectConsole } from '#control/console-server/console-client.ts';
 import { readInstances } from '#control/console-server/instance-file.ts';
+import { DrillHistory } from '#drills/service/history.ts';
 import { breakEnsemble } from './break-ensemble.ts';
 import { loseDisks } from './disasters.ts';
 import { createTrees, type Run, type RunOptions, send, withEnsemble } from './ensemble.ts';
@@ -41,8 +42,11 @@ export async function runSavedDrill(seed: number, engine: EngineName, options: R
   await muster(player, ['drill', 'import', file]);
   const problems: string[] = [];
   for (const way of ['reference', 'idle', 'bystander'] as const) {
-    const { result, score, hasBusyClient } = await play(player, { id, way, seed: `${seed}-${way}` });
-    options.log(`${way}: ${result}, score ${score}`);
+    const { run, result, score, hasBusyClient } = await play(player, { id, way, seed: `${seed}-${way}` });
+    const { verdict } = new DrillHistory(join(player.folder, 'drills', 'history')).report(run) ?? {};
+    const shared = verdict?.changedByOthers?.count ?? 0;
+    options.log(`${way}: ${result}, score ${score}, ${shared} znodes of the workload not checked`);
+    if (shared > 0 !== (way === 'bystander')) problems.push(`${way}: ${shared} znodes were not checked`);
     if (way === 'idle' ? wasRepaired && result !== 'failed' : score !== 100)
       problems.push(`${way}: ${result} with ${score}`);
     if (way === 'bystander' && !hasBusyClient)
@@ -174,7 +178,7 @@ async function play(
 ) {
   const operator = way === 'idle' ? 'none' : 'reference';
   let isOver = false;
-  const played = muster<{ runs: [{ result: string; score: number }] }>(player, [
+  const played = muster<{ runs: [{ run: string; result: string; score: number }] }>(player, [
     'drill',
     'run',
     id,

@@ -31,7 +31,9 @@ export class DrillClients {
     this.#supervisor = supervisor;
     this.#applicationFolder = applicationFolder;
     this.close = supervisor.onTraffic(({ connections }) => {
-      for (const { session, role } of connections) {
+      for (const { session, role: reported } of connections) {
+        // Only the connection that opens a session reports its role.
+        const role = supervisor.accounts.clients.sessions.get(session)?.role ?? reported;
         if (role === 'load') this.#loads.add(session);
         if (role === 'workload') this.#workload.add(session);
         if (role !== 'application' || this.#owners.has(session)) continue;

@@ -77,6 +77,7 @@ describe.skipIf(isZooKeeperMissing)('drills on Apache ZooKeeper', { timeout }, (
     const { report, stdout } = await finished();
     expect(stdout).toMatch(/^ {2}server 3 {2}\S.*bin\/shell/m);
     expect(report, stdout).toMatchObject({ engine: 'zookeeper', result: 'passed', loss: { lost: 0 } });
+    expect(report.verdict?.unjudged).toBe(0);
     expect(report).toMatchObject({ assisted: true, endState: { harm: [], unknown: [], hasRestarted: true } });
     expect(report.score.parts[0]).toMatchObject({ part: 'safety', points: 40 });
     expect(report.actions.filter(({ lacksCopy }) => lacksCopy)).toHaveLength(1);
