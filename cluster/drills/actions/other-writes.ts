@@ -27,6 +27,7 @@ export class OtherWrites {
   readonly #paths = new Map<string, PathState>();
   /** By path, the first session of another client that has written it, other than for a repair. */
   readonly #firstSessions = new Map<string, string>();
+  readonly #repaired = new Set<string>();
   #count = 0;
 
   /** Takes the writes in the order of the log. */
@@ -39,8 +40,17 @@ export class OtherWrites {
       !wasInUse &&
       (before?.last === 'fault' || (before?.last === 'repairer' && before.session === session));
     this.#paths.set(path, { last: isRepair ? 'repairer' : by, session, wasInUse, order: ++this.#count });
-    if (by === 'other' && !isRepair && session !== null && !this.#firstSessions.has(path))
-      this.#firstSessions.set(path, session);
+    if (isRepair) this.#repaired.add(path);
+    else if (by === 'other' && session !== null) this.#share(path, session);
+  }
+
+  /** Takes an acknowledged write of another client, which the log lacks if the fault or the repair has discarded it. */
+  addAcknowledged({ path, session }: OtherWrite): void {
+    if (!this.#repaired.has(path)) this.#share(path, session);
+  }
+
+  #share(path: string, session: string): void {
+    if (!this.#firstSessions.has(path)) this.#firstSessions.set(path, session);
   }
 
   /** The znodes of a subtree that another client has written at any time, other than for a repair. */

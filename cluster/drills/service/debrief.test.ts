@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { WorkloadVerdict } from '#api/workload/workload.ts';
 import { ok } from '#base/result.ts';
 import { cleanVerdict, ensembleWith, observationWith, sampleDrill } from '#drills/testing/sample.ts';
-import type { StopOptions } from '#features/shared/workload/worker/workload.ts';
+import type { StopOptions } from '#features/shared/workload/messages.ts';
 import { type DebriefOptions, debrief } from './debrief.ts';
 
 /** Runs the debrief of a recovered drill with the given workload verdict. */
@@ -25,10 +25,7 @@ function debriefWith(verdict: WorkloadVerdict, calls: string[] = [], signal = ne
         },
       },
     },
-    clients: {
-      catchUp: unharmed('catchUp'),
-      writes: { within: (root: string) => [{ path: `${root}/shared`, session: '9' }] },
-    },
+    clients: { readOtherWrites: async (root: string) => [{ path: `${root}/shared`, session: '9' }] },
     send: async (command: string) => {
       calls.push(command);
       return ok([]);
@@ -67,7 +64,6 @@ it('keeps the clients and their znodes until the restart test has ended', async 
     'restart',
     'survivesRestart',
     'workload.stop',
-    'catchUp',
     '/shop/shared',
     'fault.heal',
   ]);

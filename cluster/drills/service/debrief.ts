@@ -175,7 +175,7 @@ async function stopAndVerifyWorkload(options: DebriefOptions): Promise<WorkloadV
     toMs: toWallTime(cut.toMs, sleeps),
   }));
   const verdict = await supervisor.workload.stop(permittedLosses, {
-    readOtherWrites: (root) => clients.catchUp().then(() => clients.writes.within(root)),
+    readOtherWrites: (root) => clients.readOtherWrites(root),
   });
   // The report states that the history is missing.
   if (!verdict.ok) return null;

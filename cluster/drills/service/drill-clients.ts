@@ -4,13 +4,18 @@
  */
 import { sep } from 'node:path';
 import { type changePositionAfter, changesListedMax, type TreeChange } from '#api/tree/tree-history.ts';
+import type { OtherWrite } from '#api/workload/workload.ts';
 import type { Supervisor } from '#app/supervisor.ts';
 import type { Stop } from '#base/scope.ts';
 import { OtherWrites, type Write } from '#drills/actions/other-writes.ts';
+import { WriteCursor } from '#engine/observation/write-records.ts';
 import { readEnvironment } from '#features/practice/client-processes/process-environment.ts';
 
 /** `application` is the drill's own. */
 export type Owner = 'player' | 'application' | 'other';
+
+/** The writes beyond these are known from the log alone. */
+const acknowledgedMax = 500_000;
 
 export class DrillClients {
   readonly writes = new OtherWrites();
@@ -22,6 +27,8 @@ export class DrillClients {
   readonly #unidentified = new Set<string>();
   readonly #loads = new Set<string>();
   readonly #workload = new Set<string>();
+  /** The acknowledged writes of the sessions that are not Muster's own, once for each session and path. */
+  readonly #acknowledged = new Map<string, OtherWrite>();
   #after = '0';
   #reading: Promise<unknown> = Promise.resolve();
   /** In wall time. */
@@ -30,7 +37,7 @@ export class DrillClients {
   constructor(supervisor: Supervisor, applicationFolder: string) {
     this.#supervisor = supervisor;
     this.#applicationFolder = applicationFolder;
-    this.close = supervisor.onTraffic(({ connections }) => {
+    this.close = supervisor.onTraffic(({ connections, writes }) => {
       for (const { session, role: reported } of connections) {
         // Only the connection that opens a session reports its role.
         const role = supervisor.accounts.clients.sessions.get(session)?.role ?? reported;
@@ -40,6 +47,7 @@ export class DrillClients {
         this.#owners.set(session, null);
         this.#unidentified.add(session);
       }
+      if (this.#owners.size > 0) this.#noteWrites(writes);
       // The process of a new session is looked up just after the report, and may exit at any time.
       if (this.#unidentified.size > 0) setImmediate(() => this.#identify());
     });
@@ -65,6 +73,22 @@ export class DrillClients {
     if (![...this.#owners.values()].every((owner) => owner === 'player'))
       this.#reading = this.#reading.then(() => this.#read());
     return this.#reading;
+  }
+
+  /** The znodes of a subtree that another client has written, other than for a repair. */
+  async readOtherWrites(root: string): Promise<readonly OtherWrite[]> {
+    await this.catchUp();
+    for (const write of this.#acknowledged.values())
+      if (this.isOther(write.session)) this.writes.addAcknowledged(write);
+    return this.writes.within(root);
+  }
+
+  #noteWrites(writes: Uint8Array): void {
+    for (const write = new WriteCursor(writes); write.next() && this.#acknowledged.size < acknowledgedMax; ) {
+      const { session } = write;
+      if (this.#owners.has(session))
+        this.#acknowledged.set(`${session} ${write.path}`, { session, path: write.path });
+    }
   }
 
   /** A history that cannot be read excuses no difference. */

@@ -8,6 +8,7 @@ import { z } from 'zod';
 import { displayText } from '#api/display-text.ts';
 import { loadFault } from '#api/faults/kinds/load.ts';
 import {
+  type OtherWrite,
   otherWrite,
   permittedRollback,
   workloadRequest,
@@ -54,6 +55,12 @@ export type RemoteAccess = z.infer<typeof remoteAccess>;
  */
 const readBarrier = z.enum(['sync', 'transaction']);
 export type ReadBarrier = z.infer<typeof readBarrier>;
+
+export interface StopOptions {
+  readonly keepsZnodes?: boolean;
+  /** Lists the writes of other clients in the workload's subtree. Their znodes are left out of the checks. */
+  readonly readOtherWrites?: (root: string) => Promise<readonly OtherWrite[]>;
+}
 
 const clientsCommand = z.discriminatedUnion('kind', [
   z.object({

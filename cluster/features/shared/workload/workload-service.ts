@@ -26,9 +26,8 @@ import { applicationEvents } from './applications/events.ts';
 import { type ApplicationRuntime, findRuntime, JarDownloads } from './applications/runtime.ts';
 import { clientEvents } from './client-events.ts';
 import { type ClientsHost, type ClientsProcess, clientsFolder, launchClients } from './clients-process.ts';
-import type { ClientsMessage, RequestCounts } from './messages.ts';
+import type { ClientsMessage, RequestCounts, StopOptions } from './messages.ts';
 import type { WorkloadTarget } from './target.ts';
-import type { StopOptions } from './worker/workload.ts';
 
 /** Allows for process startup, an election and the first write on a busy machine. */
 const startTimeoutMs = 30_000;

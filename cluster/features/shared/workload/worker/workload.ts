@@ -3,7 +3,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { LeftoverReason } from '#api/remote/game-day.ts';
 import type {
-  OtherWrite,
   PermittedRollback,
   WorkloadRequest,
   WorkloadSecond,
@@ -14,7 +13,12 @@ import type { Stop } from '#base/scope.ts';
 import { createSeededRandom, type SeededRandom } from '#base/seeded-random.ts';
 import type { ZkClient } from '#client/client.ts';
 import { checkWorkload, type MemberTree } from '#features/shared/checkers/workload/verdict.ts';
-import type { ReadBarrier, RemoteAccess, RequestCounts } from '#features/shared/workload/messages.ts';
+import type {
+  ReadBarrier,
+  RemoteAccess,
+  RequestCounts,
+  StopOptions,
+} from '#features/shared/workload/messages.ts';
 import type { ReadableMember } from '#features/shared/workload/target.ts';
 import { concatText, type DisplayText } from '#i18n/message.ts';
 import type { Activity } from './activities/activity.ts';
@@ -55,12 +59,6 @@ export interface WorkloadOptions {
 export interface Rollbacks {
   readonly forgotten: readonly PermittedRollback[];
   readonly permitted: readonly PermittedRollback[];
-}
-
-export interface StopOptions {
-  readonly keepsZnodes?: boolean;
-  /** Lists the writes of other clients in the workload's subtree. Their znodes are left out of the checks. */
-  readonly readOtherWrites?: (root: string) => Promise<readonly OtherWrite[]>;
 }
 
 interface Resources {
