@@ -59,7 +59,9 @@ describe('muster up', () => {
     const ports = [...ready.members.map(({ clientPort }) => clientPort), Number(new URL(ready.console).port)];
     expect(await Promise.all(ports.map(isFree))).toEqual([true, true, true, true]);
     expect(readdirSync(join(home.folder, 'instances'))).toEqual([]);
-    expect(readdirSync(join(home.folder, 'data')).sort()).toEqual(['ensemble.json', 'members']);
+    // The history of the tree has a folder once its first changes have been stored.
+    const kept = readdirSync(join(home.folder, 'data')).filter((name) => name !== 'history');
+    expect(kept.sort()).toEqual(['ensemble.json', 'members']);
   });
 
   it('serves the console to a client with the token', async () => {
