@@ -8,7 +8,7 @@ import type { OtherWrite } from '#api/workload/workload.ts';
 import type { Supervisor } from '#app/supervisor.ts';
 import type { Stop } from '#base/scope.ts';
 import { OtherWrites, type Write } from '#drills/actions/other-writes.ts';
-import { WriteCursor } from '#engine/observation/write-records.ts';
+import { writtenPaths } from '#features/practice/client-history/written-paths.ts';
 import { readEnvironment } from '#features/practice/client-processes/process-environment.ts';
 
 /** `application` is the drill's own. */
@@ -84,11 +84,9 @@ export class DrillClients {
   }
 
   #noteWrites(writes: Uint8Array): void {
-    for (const write = new WriteCursor(writes); write.next() && this.#acknowledged.size < acknowledgedMax; ) {
-      const { session } = write;
-      if (this.#owners.has(session))
-        this.#acknowledged.set(`${session} ${write.path}`, { session, path: write.path });
-    }
+    for (const write of writtenPaths(writes, this.#owners))
+      if (this.#acknowledged.size < acknowledgedMax)
+        this.#acknowledged.set(`${write.session} ${write.path}`, write);
   }
 
   /** A history that cannot be read excuses no difference. */
