@@ -59,7 +59,7 @@ describe('muster up', () => {
     const ports = [...ready.members.map(({ clientPort }) => clientPort), Number(new URL(ready.console).port)];
     expect(await Promise.all(ports.map(isFree))).toEqual([true, true, true, true]);
     expect(readdirSync(join(home.folder, 'instances'))).toEqual([]);
-    // The history of the tree has a folder once its first changes have been stored.
+    // The `history` folder is created when the first change is stored, which may not happen before SIGTERM.
     const kept = readdirSync(join(home.folder, 'data')).filter((name) => name !== 'history');
     expect(kept.sort()).toEqual(['ensemble.json', 'members']);
   });

@@ -117,9 +117,9 @@ export const workloadVerdict = z.object({
   lostByCut: z.number(),
   /** The time between the acknowledgements of the last surviving write and the last lost write. */
   lostSpanMs: z.number(),
-  /** Acknowledged writes that were not checked: no member was readable, the history was full, or see `changedByOthers`. */
+  /** Acknowledged writes that were not checked because of unreadable members, a full history or another client. */
   unjudged: z.number(),
-  /** In a drill, the number of the workload's znodes that a bystander has written, and the first. They are not checked. */
+  /** The number of workload znodes that other clients modified during a drill, with one example. They are not checked. */
   changedByOthers: otherWrite.extend({ count: z.number() }).optional(),
   /** Writes with an unknown outcome that were applied, which is allowed. */
   resurrected: z.number(),

@@ -44,7 +44,7 @@ export class OtherWrites {
     else if (by === 'other' && session !== null) this.#share(path, session);
   }
 
-  /** Takes an acknowledged write of another client, which the log lacks if the fault or the repair has discarded it. */
+  /** Records an acknowledged write of another client. After a rollback, the transaction log may not contain it. */
   addAcknowledged({ path, session }: OtherWrite): void {
     if (!this.#repaired.has(path)) this.#share(path, session);
   }

@@ -99,7 +99,7 @@ export interface RunPlan {
 
 /** Long enough for the consequences of a mistake to appear. */
 const wrongScriptGraceMs = 10_000;
-/** Allows for a slow machine in a drill with a short target time. */
+/** The minimum time to wait for recovery after the last step of a reference solution. */
 const referenceGraceMsMin = 3 * 60_000;
 
 /** Neither the timing nor the time limit may identify a surprise drill. */

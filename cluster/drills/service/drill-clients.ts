@@ -14,7 +14,7 @@ import { readEnvironment } from '#features/practice/client-processes/process-env
 /** `application` is the drill's own. */
 export type Owner = 'player' | 'application' | 'other';
 
-/** The writes beyond these are known from the log alone. */
+/** The maximum number of recorded writes. Further writes are read only from the transaction log. */
 const acknowledgedMax = 500_000;
 
 export class DrillClients {
@@ -27,7 +27,7 @@ export class DrillClients {
   readonly #unidentified = new Set<string>();
   readonly #loads = new Set<string>();
   readonly #workload = new Set<string>();
-  /** The acknowledged writes of the sessions that are not Muster's own, once for each session and path. */
+  /** The acknowledged writes of external sessions, keyed by session and path. */
   readonly #acknowledged = new Map<string, OtherWrite>();
   #after = '0';
   #reading: Promise<unknown> = Promise.resolve();

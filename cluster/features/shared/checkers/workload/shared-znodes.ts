@@ -34,7 +34,7 @@ export class SharedZnodes {
     );
   }
 
-  /** Undefined if none of the operations is on a shared znode. */
+  /** Counts the shared znodes that the operations accessed. Returns undefined if there are none. */
   summarize(operations: readonly Operation[]): WorkloadVerdict['changedByOthers'] {
     const keys = new Set(operations.flatMap(({ key }) => (key !== null && this.has(key) ? key : [])));
     if (keys.size === 0) return undefined;

@@ -40,7 +40,7 @@ export interface WorkloadEvidence {
   readonly forgotten: readonly Rollback[];
   /** Rollbacks whose data loss is acceptable, whether or not they occurred. */
   readonly permitted: readonly Rollback[];
-  /** The znodes of these writes are left out of the checks. */
+  /** Writes by other clients. The checks skip the znodes that they modified. */
   readonly otherWrites?: readonly OtherWrite[];
 }
 
