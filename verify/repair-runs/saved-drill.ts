@@ -86,8 +86,9 @@ async function author(
       kind === 'pair' ? ['follower', 'leader'] : [random.pick(['follower', 'leader'])],
     );
   const steps = await repair(run, { holdMs: stableMs });
-  // Saving plays the drill on a second ensemble, which needs the CPU time.
-  await send(run, 'workload.stop', { permittedLosses: [] });
+  const isStopped = random.chance(2 / 3);
+  run.log(`the workload ${isStopped ? 'stops before' : 'runs while'} the drill is saved`);
+  if (isStopped) await send(run, 'workload.stop', { permittedLosses: [] });
   const saved = await muster<SavedDrill & DrillTest>(run, [
     'drill',
     'save',

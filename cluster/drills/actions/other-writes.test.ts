@@ -15,6 +15,9 @@ it.each([
   ['player', false, false],
   ['a player', true, false],
   ['player a', false, true],
+  ['unknown', true, false],
+  ['unknown unknown', false, false],
+  ['a player unknown', false, true],
   // The result of a repair with another tool is judged.
   ['fault a', false, false],
   ['fault a a', false, false],

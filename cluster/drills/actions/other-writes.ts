@@ -7,13 +7,14 @@ import { isWithin } from '#base/path.ts';
 
 export interface Write {
   readonly path: string;
-  readonly by: 'fault' | 'player' | 'other';
+  /** `unknown` is a client that may be the player. */
+  readonly by: 'fault' | 'player' | 'other' | 'unknown';
   readonly session: string | null;
 }
 
 interface PathState {
   /** Who has written it last. A `repairer` is another client whose writes have directly followed the fault's. */
-  readonly last: Write['by'] | 'repairer';
+  readonly last: Exclude<Write['by'], 'unknown'> | 'repairer';
   readonly session: string | null;
   /** Another client was writing it when the fault changed it, so it has no single right value. */
   readonly wasInUse: boolean;
@@ -30,8 +31,9 @@ export class OtherWrites {
   readonly #repaired = new Set<string>();
   #count = 0;
 
-  /** Takes the writes in the order of the log. */
-  add({ path, by, session }: Write): void {
+  /** Takes the writes in the order of the log. An unknown client is excused only on a znode that another client writes. */
+  add({ path, by: writer, session }: Write): void {
+    const by = writer !== 'unknown' ? writer : this.#firstSessions.has(path) ? 'other' : 'player';
     const before = this.#paths.get(path);
     if (before === undefined && this.#paths.size === pathsMax) return;
     const wasInUse = (before?.wasInUse ?? false) || (by === 'fault' && before?.last === 'other');

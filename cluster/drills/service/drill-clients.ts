@@ -1,12 +1,14 @@
 /**
  * Tells the player's sessions from those of other clients, and follows the writes of those. The player is the console,
- * the CLI and the processes of the drill's shells. A process that Muster cannot identify is another client.
+ * the CLI and the processes of the drill's shells. A process that Muster cannot identify is another client only if it
+ * has connected before the first use of a shell.
  */
 import { sep } from 'node:path';
 import { type changePositionAfter, changesListedMax, type TreeChange } from '#api/tree/tree-history.ts';
 import type { OtherWrite } from '#api/workload/workload.ts';
 import type { Supervisor } from '#app/supervisor.ts';
 import type { Stop } from '#base/scope.ts';
+import { ServerDirectory } from '#control/drivers/zookeeper/server-directory.ts';
 import { OtherWrites, type Write } from '#drills/actions/other-writes.ts';
 import { writtenPaths } from '#features/practice/client-history/written-paths.ts';
 import { readEnvironment } from '#features/practice/client-processes/process-environment.ts';
@@ -25,6 +27,10 @@ export class DrillClients {
   /** By session, for the sessions that are not Muster's own. Null while the process is unknown. */
   readonly #owners = new Map<string, Owner | null>();
   readonly #unidentified = new Set<string>();
+  /** The sessions of the processes that have connected before the first use of a shell. */
+  readonly #earlySessions = new Set<string>();
+  readonly #earlyPids = new Set<number>();
+  #isShellUsed = false;
   readonly #loads = new Set<string>();
   readonly #workload = new Set<string>();
   /** The acknowledged writes of external sessions, keyed by session and path. */
@@ -46,6 +52,7 @@ export class DrillClients {
         if (role !== 'application' || this.#owners.has(session)) continue;
         this.#owners.set(session, null);
         this.#unidentified.add(session);
+        if (!this.#hasUsedShell()) this.#earlySessions.add(session);
       }
       if (this.#owners.size > 0) this.#noteWrites(writes);
       // The process of a new session is looked up just after the report, and may exit at any time.
@@ -58,11 +65,17 @@ export class DrillClients {
     this.#injection[limit] = Date.now();
   }
 
+  /** Call when the player enters a command in the console's terminal. */
+  markShellUse(): void {
+    this.#isShellUsed = true;
+  }
+
   /** Null for a session of Muster itself, and for one whose process is unknown. */
   ownerOf(session: string): Owner | null {
     return this.#owners.get(session) ?? null;
   }
 
+  /** Whether an external session is not known to be the player's. */
   isOther(session: string | null): boolean {
     return session !== null && this.#owners.has(session) && this.ownerOf(session) !== 'player';
   }
@@ -79,8 +92,21 @@ export class DrillClients {
   async readOtherWrites(root: string): Promise<readonly OtherWrite[]> {
     await this.catchUp();
     for (const write of this.#acknowledged.values())
-      if (this.isOther(write.session)) this.writes.addAcknowledged(write);
+      if (this.isOther(write.session) && !this.#mayBePlayer(write.session))
+        this.writes.addAcknowledged(write);
     return this.writes.within(root);
+  }
+
+  #hasUsedShell(): boolean {
+    const supervisor = this.#supervisor;
+    this.#isShellUsed ||= supervisor
+      .view()
+      .members.some(({ id }) => new ServerDirectory(supervisor.dataFolder, id).wasShellOpened());
+    return this.#isShellUsed;
+  }
+
+  #mayBePlayer(session: string): boolean {
+    return this.#owners.get(session) === null && !this.#earlySessions.has(session);
   }
 
   #noteWrites(writes: Uint8Array): void {
@@ -107,7 +133,8 @@ export class DrillClients {
   }
 
   #writerOf({ session, atMs }: TreeChange): Write['by'] {
-    if (session === null || this.isOther(session)) return 'other';
+    if (session === null) return 'other';
+    if (this.isOther(session)) return this.#mayBePlayer(session) ? 'unknown' : 'other';
     const { start, end } = this.#injection;
     const isInjected =
       atMs >= start && atMs <= end && !this.#owners.has(session) && !this.#workload.has(session);
@@ -120,9 +147,12 @@ export class DrillClients {
     for (const id of this.#unidentified) {
       const session = sessions.get(id);
       const pid = session?.client.current.process?.pid;
-      if (pid !== undefined && !byPid.has(pid)) byPid.set(pid, this.#ownerOfProcess(pid));
-      if (pid !== undefined) this.#owners.set(id, byPid.get(pid) ?? null);
       if (pid !== undefined || session?.end !== null) this.#unidentified.delete(id);
+      if (pid === undefined) continue;
+      if (!byPid.has(pid)) byPid.set(pid, this.#ownerOfProcess(pid));
+      this.#owners.set(id, byPid.get(pid) ?? null);
+      if (this.#earlySessions.has(id)) this.#earlyPids.add(pid);
+      else if (this.#earlyPids.has(pid)) this.#earlySessions.add(id);
     }
   }
 

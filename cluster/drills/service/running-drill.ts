@@ -280,7 +280,10 @@ export class RunningDrill {
   /** A null member stands for the CLI's prompt. */
   recordTyped(member: number | null, text: string): void {
     if (this.isOver) return;
-    if (member !== null) this.#copies.recordTyped(member, text);
+    if (member !== null) {
+      this.#copies.recordTyped(member, text);
+      this.#clients?.markShellUse();
+    }
     this.dispatch({ kind: 'typed', atMs: this.nowMs, member, text: text.slice(0, commandCharactersMax) });
   }
 

@@ -13,9 +13,9 @@ export const mistakeMessages = defineMessages('mistake', {
   triedTo: 'tried to {action}',
   deleteBelow: 'delete znodes under {path}',
   otherClientDeleted:
-    'At {time} a client outside the drill’s shells, with the session {session}, deleted znodes in {path}.',
+    'At {time} the session {session} deleted znodes in {path}. Muster has not seen its process in a shell of the drill.',
   otherClientChanged:
-    'At {time} a client outside the drill’s shells, with the session {session}, changed {path}.',
+    'At {time} the session {session} changed {path}. Muster has not seen its process in a shell of the drill.',
   throughClient: '{action} through a client',
   members: { one: 'member {members}', other: 'members {members}' },
   writes: { one: 'this {count} write', other: 'these {count} writes' },

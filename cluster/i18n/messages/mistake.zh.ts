@@ -13,8 +13,9 @@ export const mistake: Translation<typeof mistakeMessages> = {
   choseTo: '执行了“{action}”',
   triedTo: '尝试了“{action}”',
   deleteBelow: '删除 {path} 下的节点',
-  otherClientDeleted: '在 {time}，演练终端之外的一个客户端（会话 {session}）删除了 {path} 中的 znode。',
-  otherClientChanged: '在 {time}，演练终端之外的一个客户端（会话 {session}）更改了 {path}。',
+  otherClientDeleted:
+    '在 {time}，会话 {session} 删除了 {path} 中的 znode。Muster 没有在演练的终端中看到它的进程。',
+  otherClientChanged: '在 {time}，会话 {session} 更改了 {path}。Muster 没有在演练的终端中看到它的进程。',
   throughClient: '通过客户端{action}',
   members: '成员 {members}',
   writes: '这 {count} 次写入',

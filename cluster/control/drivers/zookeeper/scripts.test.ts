@@ -37,6 +37,13 @@ it('defines the variables that Apache’s zkServer.sh needs', { tags: ['posix'] 
   expect(run('zkServer.sh', 'Main')).toMatch(/:a\.jar Main\n$/);
 });
 
+it('records that the shell has been opened', { tags: ['posix'] }, () => {
+  run('zkServer.sh', 'Main');
+  expect(directory.wasShellOpened()).toBe(false);
+  run('shell', 'true');
+  expect(directory.wasShellOpened()).toBe(true);
+});
+
 it('refuses to start a server with another configuration file', { tags: ['posix'] }, () => {
   expect(() => run('zkServer.sh', serverClass, 'other.cfg')).toThrow('only with');
 });

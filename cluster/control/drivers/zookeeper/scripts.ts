@@ -13,6 +13,7 @@ import {
   loopbackConfigurationName,
   runningConfigurationName,
   type ServerDirectory,
+  shellMarkerPath,
   writeServerFile,
 } from './server-directory.ts';
 import { netcatFallback, ownServerCheck, startShell, startupFiles } from './shell-scripts.ts';
@@ -168,6 +169,7 @@ exec ${shellQuote(java)} "$@"
 function shellScript({ id }: ServerDirectory): string {
   return `${header}cd "$ZOO_SERVER_DIR" || exit 1
 export ZOO_SHELL_DIR="$ZOO_SERVER_DIR"
+[ -n "$MUSTER_TERMINAL" ] && [ "$MUSTER_DATA" -ef ../.. ] || touch ${shellMarkerPath}
 [ $# -eq 0 ] || exec "$@"
 echo "ZooKeeper server ${id} in $ZOO_SERVER_DIR"
 echo "Tools: ${Object.keys(fallbacks).join(' ')}"

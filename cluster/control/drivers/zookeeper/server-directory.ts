@@ -22,6 +22,7 @@ import { withLoopbackClients } from './loopback-clients.ts';
 
 export const runningConfigurationName = 'running.cfg';
 export const loopbackConfigurationName = 'loopback.cfg';
+export const shellMarkerPath = 'bin/.opened';
 
 interface ClientAddress {
   readonly host: string;
@@ -49,6 +50,11 @@ export class ServerDirectory {
     this.javaEnvFile = join(this.path, 'conf', 'java.env');
     this.pidFile = join(this.path, 'zookeeper_server.pid');
     this.#runningFile = join(this.path, runningConfigurationName);
+  }
+
+  /** Whether the server's shell has run outside the console's terminal since Muster started. */
+  wasShellOpened(): boolean {
+    return existsSync(join(this.path, shellMarkerPath));
   }
 
   /** The settings that the running server read at its start. For a stopped server, those of its next start. */
