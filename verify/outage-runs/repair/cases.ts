@@ -122,7 +122,8 @@ export const fixedCases: readonly RepairCase[] = [
     ],
     { ...confirms, hasLogVolume: true, release: '3.4.14' },
   ),
-  row('disk-full-purge', [fillSnapshotVolume], { ...purged, release: '3.4.14' }),
+  // Release 3.4 keeps serving, and the repair interrupts the service.
+  row('disk-full-purge', [fillSnapshotVolume], { ...purged, ...confirms, release: '3.4.14' }),
   row('disk-full-purge-3.8', [fillSnapshotVolume], purged),
   row(
     'disk-full-all',
