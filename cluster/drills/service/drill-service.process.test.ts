@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, assert, beforeEach, expect, it } from 'vitest';
+import { afterEach, assert, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { noConnectionSource } from '#app/testing/fake-supervisor.ts';
 import { inEnglish } from '#base/testing/in-english.ts';
 import { repositoryRoot } from '#build/make.js';
@@ -10,6 +10,7 @@ import { drillFile } from '#drills/drill-file.ts';
 import { minimalDrillFile } from '#drills/testing/sample.ts';
 import type { OwnedZnodes } from '#features/shared/znodes/client/znodes.ts';
 import { Catalogue } from './catalogue.ts';
+import { DrillClients } from './drill-clients.ts';
 import { DrillService } from './drill-service.ts';
 import { executeInDrill } from './execute-in-drill.ts';
 import { DrillHistory } from './history.ts';
@@ -64,6 +65,24 @@ it('cleans up a bootstrapping drill on close and rejects new ones', async () => 
   expect([remainingRuns(), defects]).toEqual([[], []]);
   expect(await service.start({ drill: 'D01', ...request })).toMatchObject({ ok: false });
   await started;
+});
+
+it('counts a command in the terminal as the use of a shell, but none at the prompt of the CLI', async () => {
+  const markShellUse = vi.spyOn(DrillClients.prototype, 'markShellUse');
+  onTestFinished(() => markShellUse.mockRestore());
+  const started = await service.startRun({
+    ...request,
+    drill: drillFile.parse(minimalDrillFile),
+    keep: false,
+  });
+  assert(started.ok);
+  const { run, report } = started.value;
+  run.recordTyped(null, 'status');
+  expect(markShellUse).not.toHaveBeenCalled();
+  run.recordTyped(1, 'python3 repair.py');
+  expect(markShellUse).toHaveBeenCalledOnce();
+  run.abort('Checked.');
+  await report;
 });
 
 it('keeps an outage during the preparation out of the charts, the replay and the report', async () => {

@@ -8,10 +8,12 @@ import { textIn } from '#api/drills/drills.ts';
 import type { EnsembleView } from '#api/ensemble/ensemble.ts';
 import { repositoryRoot } from '#build/make.js';
 import { DrillHistory } from '#drills/service/history.ts';
+import { findKazoo } from '../testing/kazoo.ts';
 import { MusterHome } from '../testing/muster-process.ts';
 import { runShell } from '../testing/shell.ts';
 import { isZooKeeperMissing } from '../testing/zookeeper-ensemble.ts';
 
+const kazoo = findKazoo();
 const timeout = 300_000;
 const poll = { timeout: 120_000, interval: 1_000 };
 let home: MusterHome;
@@ -181,6 +183,26 @@ describe.skipIf(isZooKeeperMissing)('drills on Apache ZooKeeper', { timeout }, (
       isInShell ? ['failed', false] : ['passed', true],
     );
   });
+
+  it.skipIf(!kazoo.ok)(
+    'counts the deletions of a process that it cannot identify, without naming the player',
+    { tags: ['exhaustive', 'linux'] },
+    async () => {
+      const { finished } = await startDrill('Z01');
+      const victim = await serverThatIsDown();
+      const port = (await members()).find(({ id }) => id !== victim)?.clientPort;
+      const script = `from kazoo.client import KazooClient
+zk = KazooClient("127.0.0.1:${port}"); zk.start(); zk.delete("/cloud/config", recursive=True); zk.stop()`;
+      // An empty environment does not show where the process was started.
+      await shell(victim, `env -i ${kazoo.ok && kazoo.value.python} -c '${script}'`);
+      await home.json('drill', 'diagnose', String(victim), 'corruptLog');
+      await shell(victim, 'cp -r data/version-2 saved && rm data/version-2/* && zkServer.sh start');
+      const { report, stdout } = await finished();
+      expect(report.result).toBe('failed');
+      expect(report.actions.flatMap(({ unsafe }) => unsafe)).toEqual([]);
+      expect(stdout.replace(/\s+/g, ' ')).toContain('Muster has not seen its process in a shell');
+    },
+  );
 
   it('passes Z09 when the server with data is started first', { tags: ['exhaustive'] }, async () => {
     const { finished } = await startDrill('Z09');
