@@ -99,14 +99,14 @@ async function acknowledgedAt(instance: StartedInstance): Promise<readonly numbe
     .map(({ timeMs }) => timeMs);
 }
 
-function longestGapMs(times: readonly number[], fromMs: number, toMs: number): number {
-  const gaps = times.slice(1).map((endMs, i) => ({ startMs: times[i] ?? endMs, endMs }));
-  return Math.max(
-    0,
-    ...gaps
-      .filter(({ startMs, endMs }) => endMs > fromMs && startMs < toMs)
-      .map(({ startMs, endMs }) => endMs - startMs),
-  );
+/** The longest first. */
+function gapsMs(times: readonly number[], fromMs: number, toMs: number): readonly number[] {
+  return times
+    .slice(1)
+    .map((endMs, i) => ({ startMs: times[i] ?? endMs, endMs }))
+    .filter(({ startMs, endMs }) => endMs > fromMs && startMs < toMs)
+    .map(({ startMs, endMs }) => endMs - startMs)
+    .toSorted((a, b) => b - a);
 }
 
 function leaderOf({ members, leader: id }: EnsembleView) {
@@ -163,7 +163,8 @@ async function check(
     0,
     ...(failure?.account.clients ?? []).map(({ withoutServiceMs }) => withoutServiceMs),
   );
-  const realGapMs = longestGapMs(times, injectedAtMs, servedAtMs);
+  const gaps = gapsMs(times, injectedAtMs, servedAtMs);
+  const [realGapMs = 0] = gaps;
   console.log(
     `${name}: ${what} ${why} ${clients} History: ${Math.round(realGapMs)} ms. ${shown?.diagram.rows.length} rows.`,
   );
@@ -182,7 +183,10 @@ async function check(
   expect.soft(waitMs).toBeGreaterThanOrEqual(realGapMs * 0.9 - 400);
   expect.soft(waitMs).toBeLessThanOrEqual(Date.now() - injectedAtMs + 1_000);
   const stoppedMs = failure?.account.summary.writesStopped.durationMs;
-  if (name !== 'killFollower') expect.soft(stoppedMs).toBeLessThanOrEqual(realGapMs + 100);
+  // The account gives the total of its stops, and each stop needs a gap in the history.
+  const stops = Number(/stopped (\d+) times/.exec(why)?.[1] ?? 1);
+  const totalGapMs = gaps.slice(0, stops).reduce((sum, gap) => sum + gap, 0);
+  if (name !== 'killFollower') expect.soft(stoppedMs).toBeLessThanOrEqual(totalGapMs + 100);
   expect.soft(String(failure?.account.summary.data)).toBe('No acknowledged write was lost.');
   const { members = [], rows = [] } = shown?.diagram ?? {};
   expect.soft(rows.at(-1)?.roles[members.indexOf(after.id ?? 0)]).toBe('leader');
