@@ -173,7 +173,12 @@ describe.skipIf(isZooKeeperMissing)('drills on Apache ZooKeeper', { timeout }, (
     const victim = await serverThatIsDown();
     const server = `127.0.0.1:${(await members()).find(({ id }) => id !== victim)?.clientPort}`;
     const command = 'deleteall /cloud/config';
-    await (isInShell ? shell(victim, `zkCli.sh -server ${server} ${command}`) : runShell(server, [command]));
+    const deleteAll = async () =>
+      isInShell
+        ? shell(victim, `zkCli.sh -server ${server} ${command} 2>&1 || true`)
+        : (await runShell(server, [command])).errors;
+    // zkCli.sh deletes in one multi, which fails if the workload has created or deleted a znode meanwhile.
+    await expect.poll(deleteAll, poll).not.toMatch(/Failed to delete|does not exist|KeeperErrorCode/);
     await home.json('drill', 'diagnose', String(victim), 'corruptLog');
     await shell(victim, 'cp -r data/version-2 saved && rm data/version-2/* && zkServer.sh start');
     const { report, stdout } = await finished();
