@@ -99,7 +99,7 @@ async function acknowledgedAt(instance: StartedInstance): Promise<readonly numbe
     .map(({ timeMs }) => timeMs);
 }
 
-/** The longest first. */
+/** Returns the intervals between writes that overlap the period, in descending order of length. */
 function gapsMs(times: readonly number[], fromMs: number, toMs: number): readonly number[] {
   return times
     .slice(1)
@@ -183,7 +183,7 @@ async function check(
   expect.soft(waitMs).toBeGreaterThanOrEqual(realGapMs * 0.9 - 400);
   expect.soft(waitMs).toBeLessThanOrEqual(Date.now() - injectedAtMs + 1_000);
   const stoppedMs = failure?.account.summary.writesStopped.durationMs;
-  // The account gives the total of its stops, and each stop needs a gap in the history.
+  // The account reports the total duration of its stops. Each stop must correspond to a gap in the history.
   const stops = Number(/stopped (\d+) times/.exec(why)?.[1] ?? 1);
   const totalGapMs = gaps.slice(0, stops).reduce((sum, gap) => sum + gap, 0);
   if (name !== 'killFollower') expect.soft(stoppedMs).toBeLessThanOrEqual(totalGapMs + 100);

@@ -31,7 +31,10 @@ export class OtherWrites {
   readonly #repaired = new Set<string>();
   #count = 0;
 
-  /** Takes the writes in the order of the log. An unknown client is excused only on a znode that another client writes. */
+  /**
+   * Records a write. Call it in the order of the log. The write of an unknown client is attributed to the player, unless
+   * another client has already written the same znode.
+   */
   add({ path, by: writer, session }: Write): void {
     const by = writer !== 'unknown' ? writer : this.#firstSessions.has(path) ? 'other' : 'player';
     const before = this.#paths.get(path);
